@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,11 +35,16 @@ final class Conversation {
     final SimulatedCluster cluster;
     final Outage outage;
     int scans;
+    /** How many threads may wait for a call at a time. */
+    int threads;
 
     private final Random random;
     private final boolean breaks;
 
     private final Set<String> scanned = new HashSet<>();
+    /** What each waiting thread does when its call has ended. */
+    private final Map<Submitted, Runnable> continuations = new LinkedHashMap<>();
+
     private Submitted scan;
 
     Conversation(int seed, boolean ordered) {
@@ -87,6 +93,9 @@ final class Conversation {
                     && call.failure != null
                     && call.failure.reason() == Reason.TIMEOUT) {
                 violations.add("stuck: " + call);
+            }
+            if (call.isAwaited && call.failure != null && call.failure.isOvertaken()) {
+                violations.add("overtaken: " + call);
             }
         }
         violations.removeIf(Objects::isNull);
@@ -151,6 +160,11 @@ final class Conversation {
     private void step() {
         cluster.work();
         cluster.step();
+        for (Submitted call : List.copyOf(continuations.keySet())) {
+            if (call.hasEnded()) {
+                continuations.remove(call).run();
+            }
+        }
         if (scan != null && scan.reply instanceof RespAggregate page) {
             ((RespAggregate) page.child(1)).children().forEach(key -> scanned.add(key.text()));
             String cursor = page.child(0).text();
@@ -216,21 +230,36 @@ final class Conversation {
         cluster.submit(command, isShort ? options.withTimeout(Duration.ofMillis(1 + random.nextInt(20))) : options);
     }
 
+    /** A thread sends commands one after the other, and some give up early. */
+    private void await(List<String> commands, CallOptions options, Runnable end) {
+        CallOptions awaited = options.withAwaited(true);
+        boolean isShort = breaks && random.nextInt(5) == 0;
+        Submitted call = cluster.submit(
+                commands.getFirst(), isShort ? awaited.withTimeout(Duration.ofMillis(1 + random.nextInt(5))) : awaited);
+        List<String> rest = commands.subList(1, commands.size());
+        continuations.put(call, rest.isEmpty() ? end : () -> await(rest, options, end));
+    }
+
     private void submitAny(int slot) {
+        boolean waits = continuations.size() < threads && !outage.hasBegun() && random.nextInt(3) > 0;
         int number = cluster.submitted.size();
         int first = random.nextInt(3);
         String key = "{" + slot + "}" + first;
         String second = "{" + slot + "}" + (first + 1) % 3;
         String other = random.nextBoolean() ? second : "{" + (slot + 1) % 3 + "}" + first;
-        if (random.nextInt(30) == 0) {
+        if (random.nextInt(threads > 0 ? 10 : 30) == 0) {
             int session = cluster.core.openSession(SimulatedCluster.SLOTS[slot]);
-            for (String command : List.of(
+            CallOptions options = CallOptions.DEFAULT.withSession(session);
+            List<String> commands = List.of(
                     "WATCH " + key,
                     "GET " + (random.nextBoolean() ? key : second),
-                    "MULTI; APPEND " + key + " watched" + number + "; EXEC")) {
-                submit(command, CallOptions.DEFAULT.withSession(session));
+                    "MULTI; APPEND " + key + " watched" + number + "; EXEC");
+            if (waits) {
+                await(commands, options, () -> cluster.core.closeSession(session));
+            } else {
+                commands.forEach(command -> submit(command, options));
+                cluster.core.closeSession(session);
             }
-            cluster.core.closeSession(session);
             return;
         }
         String command = switch (random.nextInt(34)) {
@@ -255,6 +284,17 @@ final class Conversation {
             case 26 -> "EVAL x 2 " + key + " " + key + " " + number;
             default -> "SET " + key + " " + number;
         };
-        submit(command, CallOptions.DEFAULT);
+        if (waits) {
+            // A failure frees the thread at once. Its next command for the key may take another connection.
+            await(List.of(command), CallOptions.DEFAULT, () -> {
+                if (cluster.submitted.get(number).failure != null) {
+                    submit(
+                            random.nextBoolean() ? "BLPOP " + key + " 0" : "SET " + key + " after" + number,
+                            CallOptions.DEFAULT);
+                }
+            });
+        } else {
+            submit(command, CallOptions.DEFAULT);
+        }
     }
 }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * those of one server that executed the commands in the order of their submission. A command that was "not executed"
  * never ran, and one that "may have been" ran at most once.
  *
+ * <p>An awaited command is that of another client for all commands that are submitted before its end. If it is an
+ * idempotent write, it may be executed several times within that time.
+ *
  * <p>Two kinds of commands may take effect after their place: BLPOP if it found no element there, and a write with
  * an unknown outcome that arrived on a lost connection which the user had no right to kill. They act like another client,
  * which can observe that commands without a conflict, such as two reads, have changed places.
@@ -31,6 +34,11 @@ final class Oracle {
         ClientException failure;
         long submittedAt;
         long endedAt;
+        boolean isAwaited;
+        /** How many commands had been submitted before this one, and before its end. */
+        int number;
+
+        int numberAtEnd;
 
         Submitted(String text) {
             this.text = text;
@@ -61,6 +69,14 @@ final class Oracle {
         /** Each node has its own part, and each part may be late. */
         boolean isFlush() {
             return whole.text.startsWith("FLUSHALL");
+        }
+
+        boolean precedes(Step later) {
+            return (!whole.isAwaited || whole.numberAtEnd <= later.whole.number) && conflicts(later);
+        }
+
+        boolean mayBeRetried() {
+            return whole.isAwaited && commands.getFirst().getFirst().matches("SET|MSET|FLUSHALL|SUNIONSTORE");
         }
 
         boolean conflicts(Step other) {
@@ -176,7 +192,7 @@ final class Oracle {
                 state.waiting.stream()
                         .limit(commutes ? steps.size() : 1)
                         .filter(i -> state.waiting.stream()
-                                .noneMatch(j -> j < i && steps.get(j).conflicts(steps.get(i))))
+                                .noneMatch(j -> j < i && steps.get(j).precedes(steps.get(i))))
                         .forEach(i -> place(new State(state.data, flip(state.waiting, i), state.late), i, open));
             }
         }
@@ -200,6 +216,10 @@ final class Oracle {
         }
         if (step.reply == null) {
             results.push(state);
+        }
+        if (step.mayBeRetried()) {
+            State before = new State(state.data, flip(state.waiting, number), state.late);
+            execute(before, new Step(step.whole, step.commands, null), results);
         }
         execute(state, step, results);
     }

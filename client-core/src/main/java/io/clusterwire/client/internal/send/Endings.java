@@ -1,6 +1,8 @@
 package io.clusterwire.client.internal.send;
 
+import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
@@ -74,7 +76,20 @@ public final class Endings {
         if (session != null) {
             session.abort(trouble);
         }
+        if (call.mayBeExecuted() && !call.traits().isRead()) {
+            keepAhead(call);
+        }
         calls.fail(call, trouble);
+    }
+
+    /** The caller of an awaited write goes on, and its later commands must not overtake that write. */
+    private void keepAhead(CoreCall call) {
+        Scope deferred = call.traits().deferredScope();
+        if (call.state() == CallState.WRITTEN && call.isWithoutPlace()) {
+            order.reenter(call);
+        } else if (deferred != null && nodeOrder.scopeOf(call) == Scope.NONE) {
+            calls.enterScope(call, deferred);
+        }
     }
 
     /** Ends a call that is in no queue of a connection without a reply. */

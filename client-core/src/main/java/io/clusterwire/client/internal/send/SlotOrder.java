@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * target, keys arrive between two commands, and so they do at the source when the migration is cancelled. While a slot
  * is known to migrate, each command with several keys is therefore a barrier.
  *
+ * <p>The caller of an <em>awaited</em> command submits nothing until its end, so all later commands are those of other
+ * callers. They do not wait for its keys, and cannot overtake it. It waits for earlier commands as any other does. It
+ * takes a place only behind unanswered ones, which it could overtake. If its caller goes on while it may still be
+ * executed, it must {@link #reenter}.
+ *
  * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em>
  * and waits again. Waiting commands move only in {@link #run}. Commands without a slot have one more queue.
  */
@@ -66,9 +71,15 @@ public final class SlotOrder {
     /** {@return whether the command may be sent now; if not, it waits} */
     public boolean enter(CoreCall call) {
         if (queues[call.slot() + 1] == null
+                && unanswered[call.slot() + 1] == 0
+                && call.traits().isAwaited()) {
+            call.goWithoutPlace();
+            return true;
+        }
+        if (queues[call.slot() + 1] == null
                 && !call.isBarrier()
                 && call.connectionKey() == null
-                && !hasSeveralKeys(call)) {
+                && !protectsKeys(call)) {
             unanswered[call.slot() + 1]++;
             return true;
         }
@@ -102,8 +113,11 @@ public final class SlotOrder {
                 : queue.waiting.first() != null || isBlocked(queue, call);
     }
 
-    private boolean hasSeveralKeys(CoreCall call) {
-        return call.traits().mayHaveSeveralKeys() && call.keys(parser).count() > 1;
+    /** {@return whether later commands wait if they name only a part of the keys of a command} */
+    private boolean protectsKeys(CoreCall call) {
+        return call.traits().mayHaveSeveralKeys()
+                && !call.traits().isAwaited()
+                && call.keys(parser).count() > 1;
     }
 
     private boolean isBlocked(SlotQueue queue, CoreCall call) {
@@ -114,9 +128,19 @@ public final class SlotOrder {
     }
 
     private void admit(SlotQueue queue, CoreCall call) {
+        // The commands on their way to a replica are reads, which cannot overtake each other.
+        if (call.traits().isAwaited() && (unanswered[call.slot() + 1] == 0 || call.mayUseReplica())) {
+            call.goWithoutPlace();
+            wake(queue); // It may be unused now.
+        } else {
+            place(queue, call);
+        }
+    }
+
+    private void place(SlotQueue queue, CoreCall call) {
         queue.connectionKey = call.connectionKey();
         // A session must not go on after a refused command, whatever keys the next one has.
-        if (hasSeveralKeys(call)
+        if (protectsKeys(call)
                 && (call.asked() != null
                         || queue.migratesUntil > timers.now()
                         || call.session() != null
@@ -130,16 +154,16 @@ public final class SlotOrder {
     private void count(SlotQueue queue, CoreCall call, int change) {
         unanswered[call.slot() + 1] += change;
         queue.countBarrier(call, change);
-        if (!call.isBarrier() && hasSeveralKeys(call)) {
+        if (!call.isBarrier() && protectsKeys(call)) {
             queue.countGroup(call, change);
             groups.count(call, call.keys(parser), change);
         }
     }
 
-    /** Puts a command back into the order after {@link #leave}. Its slot is held until it leaves again. */
+    /** Puts a command into the order after {@link #leave}, or one without a place. Its slot is held until it leaves. */
     public void reenter(CoreCall call) {
         call.keepOrder(true);
-        admit(hold(call.slot(), timers.now()), call);
+        place(hold(call.slot(), timers.now()), call);
     }
 
     /** A command on its way was executed, or may have been. */
@@ -155,7 +179,11 @@ public final class SlotOrder {
 
     /** The command has no place in the order any more: it has been answered, will never be, or blocks. */
     public void leave(CoreCall call) {
+        boolean hadPlace = !call.isWithoutPlace();
         call.keepOrder(false);
+        if (!hadPlace) {
+            return;
+        }
         SlotQueue queue = queues[call.slot() + 1];
         if (queue == null) {
             unanswered[call.slot() + 1]--;
@@ -259,7 +287,7 @@ public final class SlotOrder {
         CoreCall call = queue.waiting.first();
         while (effects != null && call != null && effects.hasLaterThan(call)) {
             CoreCall next = queue.waiting.after(call);
-            if (effects.overtakes(call, parser.footprint(call.command()))) {
+            if (!call.traits().isAwaited() && effects.overtakes(call, parser.footprint(call.command()))) {
                 leave(call);
                 outlet.overtaken(call);
             }

@@ -8,34 +8,36 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The writes that a scan must see: those that are unfinished when this object is created. */
-final class EarlierWrites {
+/** The calls that a command of a scope must come after: those that are unfinished when this object is created. */
+final class EarlierCalls {
     private final Calls calls;
     private final NodeOrder nodeOrder;
+    private final Scope scope;
     private final long lastSequence;
     /** Filled at the first use, so that scans which wait behind another one take no memory for it. */
-    private @Nullable Queue<CoreCall> writes;
+    private @Nullable Queue<CoreCall> unfinished;
 
-    EarlierWrites(Calls calls, NodeOrder nodeOrder) {
+    EarlierCalls(Calls calls, NodeOrder nodeOrder, Scope scope) {
+        this.scope = scope;
         this.calls = calls;
         this.nodeOrder = nodeOrder;
         lastSequence = calls.lastSequence();
     }
 
-    /** {@return the oldest write that is still unfinished; null if there is none} */
+    /** {@return the oldest call that is still unfinished; null if there is none} */
     @Nullable
     CoreCall oldest() {
-        if (writes == null) {
-            writes = new ArrayDeque<>(calls.select(this::isAwaited));
+        if (unfinished == null) {
+            unfinished = new ArrayDeque<>(calls.select(this::isEarlier));
         }
-        while (!writes.isEmpty() && !isAwaited(writes.element())) {
-            writes.remove();
+        while (!unfinished.isEmpty() && !isEarlier(unfinished.element())) {
+            unfinished.remove();
         }
-        return writes.peek();
+        return unfinished.peek();
     }
 
     /** A call that has ended has no scope, and gets a higher number when it is reused. */
-    private boolean isAwaited(CoreCall call) {
-        return call.sequence() <= lastSequence && Scope.ALL_READ.excludes(nodeOrder.scopeOf(call));
+    private boolean isEarlier(CoreCall call) {
+        return call.sequence() <= lastSequence && scope.excludes(nodeOrder.scopeOf(call));
     }
 }
