@@ -37,6 +37,8 @@ final class Conversation {
     int scans;
     /** How many threads may wait for a call at a time. */
     int threads;
+    /** With threads, the share of the other calls. Awaited calls go without a place only if there are few. */
+    int percentOfFutures;
 
     private final Random random;
     private final boolean breaks;
@@ -233,15 +235,21 @@ final class Conversation {
     /** A thread sends commands one after the other, and some give up early. */
     private void await(List<String> commands, CallOptions options, Runnable end) {
         CallOptions awaited = options.withAwaited(true);
-        boolean isShort = breaks && random.nextInt(5) == 0;
+        boolean isShort = breaks && random.nextInt(3) == 0;
         Submitted call = cluster.submit(
                 commands.getFirst(), isShort ? awaited.withTimeout(Duration.ofMillis(1 + random.nextInt(5))) : awaited);
+        if (isShort) {
+            cluster.stallAt(call, random.nextBoolean());
+        }
         List<String> rest = commands.subList(1, commands.size());
         continuations.put(call, rest.isEmpty() ? end : () -> await(rest, options, end));
     }
 
     private void submitAny(int slot) {
-        boolean waits = continuations.size() < threads && !outage.hasBegun() && random.nextInt(3) > 0;
+        boolean waits = threads > 0 && !outage.hasBegun() && random.nextInt(100) >= percentOfFutures;
+        if (waits && continuations.size() >= threads) {
+            return;
+        }
         int number = cluster.submitted.size();
         int first = random.nextInt(3);
         String key = "{" + slot + "}" + first;
@@ -289,7 +297,7 @@ final class Conversation {
             await(List.of(command), CallOptions.DEFAULT, () -> {
                 if (cluster.submitted.get(number).failure != null) {
                     submit(
-                            random.nextBoolean() ? "BLPOP " + key + " 0" : "SET " + key + " after" + number,
+                            random.nextInt(4) > 0 ? "BLPOP " + key + " 0" : "SET " + key + " after" + number,
                             CallOptions.DEFAULT);
                 }
             });
