@@ -1,6 +1,7 @@
 package io.clusterwire.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.examples.proxy.ClusterProxy;
@@ -18,9 +19,11 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +40,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.Transaction;
 import redis.clients.jedis.resps.Tuple;
 
 /** Other projects' clients work through the example proxy, with both protocols. */
@@ -76,6 +80,14 @@ class ProxyClientsIT {
             assertThat(jedis.hset("h", "f", "v")).isEqualTo(1);
             assertThat(jedis.hgetAll("h")).isEqualTo(Map.of("f", "v"));
             assertThat(jedis.info()).contains("# Server");
+
+            Transaction discarded = jedis.multi();
+            discarded.del("a");
+            discarded.discard();
+            Transaction executed = jedis.multi();
+            executed.del("a");
+            assertThatThrownBy(executed::exec).hasMessageContaining("no transactions");
+            assertThat(jedis.get("a")).isEqualTo("1");
         }
     }
 
@@ -94,6 +106,12 @@ class ProxyClientsIT {
             assertThat(connection.sync().zadd("z", 1.5, "m")).isEqualTo(1);
             assertThat(connection.sync().zrangeWithScores("z", 0, -1)).containsExactly(ScoredValue.just(1.5, "m"));
             assertThat(connection.sync().info()).contains("# Server");
+
+            assertThat(connection.sync().multi()).isEqualTo("OK");
+            Future<Long> deletion = connection.async().del("z");
+            assertThatThrownBy(connection.sync()::exec).hasMessageContaining("no transactions");
+            assertThat(deletion).failsWithin(Duration.ofMinutes(1));
+            assertThat(connection.sync().exists("z")).isEqualTo(1);
         }
     }
 

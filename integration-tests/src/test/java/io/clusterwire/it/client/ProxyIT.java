@@ -33,10 +33,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A client that does not support clusters uses one through the proxy. */
 @Live
@@ -86,7 +87,21 @@ class ProxyIT {
         assertThat(client.mget("c", "none", "a", "b")).containsExactly("3", null, "1", "2");
         assertThat(client.del("a", "b", "none")).isEqualTo(2);
         assertThatThrownBy(() -> client.sunion("a", "b")).hasMessageContaining("CROSSSLOT");
-        assertThatThrownBy(() -> client.multi().exec()).isInstanceOf(JedisDataException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXEC, -EXECABORT .*", "EXEC NX a, -EXECABORT .*", "DISCARD, [+]OK", "RESET, [+]RESET"})
+    void noCommandOfATransactionIsExecuted(String end, String reply) throws IOException {
+        List<String> refused = List.of(
+                "INCR a", "MULTI", "WATCH a", "HELLO 3", "PING", "DISCARD now", "RESET now", "DEL a b", "FLUSHALL");
+        assertThat(exchange("INCR a\r\nMULTI\r\n" + String.join("\r\n", refused) + "\r\n" + end + "\r\nINCR a\r\n"))
+                .matches(":1\r\n[+]OK\r\n(-ERR .*\r\n){" + refused.size() + "}" + reply + "\r\n:2\r\n");
+    }
+
+    @Test
+    void aTransactionEndsWithItsConnectionAndResetEndsResp3() throws IOException {
+        assertThat(exchange("MULTI\r\nINCR a\r\nQUIT\r\nINCR a\r\n")).matches("[+]OK\r\n-ERR .*\r\n[+]OK\r\n");
+        assertThat(exchange("HELLO 3\r\nRESET\r\nGET a\r\n")).endsWith("+RESET\r\n$-1\r\n");
     }
 
     @Test
@@ -183,7 +198,16 @@ class ProxyIT {
         assertThat(exchange("INCR a\r\nPING\r\nping hi\r\nSELECT 0\r\nCLIENT SETINFO lib-name x\r\nINCR a\r\n"))
                 .isEqualTo(":1\r\n+PONG\r\n$2\r\nhi\r\n+OK\r\n+OK\r\n:2\r\n");
         for (String refused : List.of(
-                "PING a b", "SELECT 1", "HELLO 4", "HELLO 3 AUTH a b", "HELLO 3 SETNAME a", "BLPOP a 0", "WAIT 1 0")) {
+                "EXEC",
+                "DISCARD",
+                "WATCH a",
+                "PING a b",
+                "SELECT 1",
+                "HELLO 4",
+                "HELLO 3 AUTH a b",
+                "HELLO 3 SETNAME a",
+                "BLPOP a 0",
+                "WAIT 1 0")) {
             assertThat(exchange("GET none\r\n" + refused + "\r\nGET none\r\n"))
                     .matches("\\$-1\r\n-(ERR|NOPROTO) .*\r\n\\$-1\r\n");
         }
