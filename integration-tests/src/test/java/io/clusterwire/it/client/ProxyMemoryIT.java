@@ -17,6 +17,7 @@ import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ class ProxyMemoryIT {
         SEVERAL_STOPPED_READERS,
         MANY_WRITERS,
         ALWAYS_A_WAITING_REQUEST,
-        OVERSIZED_REQUEST
+        OVERSIZED_REQUEST,
+        PIPELINE_BEFORE_READING,
+        ENDLESS_UNREAD_PIPELINE
     }
 
     @ParameterizedTest
@@ -93,6 +96,8 @@ class ProxyMemoryIT {
                     case MANY_WRITERS -> program.writeToPausedNode(owner);
                     case ALWAYS_A_WAITING_REQUEST -> program.alternateWritesAndPings();
                     case OVERSIZED_REQUEST -> program.sendOversizedRequest();
+                    case PIPELINE_BEFORE_READING -> program.writePipelinesBeforeReading(other);
+                    case ENDLESS_UNREAD_PIPELINE -> program.writeWithoutReading(other);
                 }
                 assertThat(other.text("SET", "a", "still served")).isEqualTo("OK");
             }
@@ -210,6 +215,52 @@ class ProxyMemoryIT {
                 assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
                         .startsWith("-ERR request exceeds limit");
             }
+        }
+
+        /** The requests fit the limit only if neither a long request nor an earlier pipeline counts any longer. */
+        private void writePipelinesBeforeReading(Connection other) throws IOException {
+            other.call("SET", "a", "x".repeat(3 * MEGABYTE));
+            String key = "k".repeat(30_000);
+            for (int round = 0; round < 2; round++) {
+                try (Socket socket = connectWithSmallBuffers()) {
+                    for (int i = 0; i < 4; i++) {
+                        RespWriter.writeCommand(socket.getOutputStream(), "GET", "a");
+                    }
+                    for (int i = 0; i < 120; i++) {
+                        RespWriter.writeCommand(socket.getOutputStream(), "GET", key);
+                    }
+                    ReplyStream replies = new ReplyStream(socket.getInputStream());
+                    for (int i = 0; i < 124; i++) {
+                        assertThat(replies.read().isNull()).isEqualTo(i >= 4);
+                    }
+                }
+            }
+        }
+
+        /** The proxy stops reading. A failed write would show that it has run out of memory. */
+        private void writeWithoutReading(Connection other) throws Exception {
+            other.call("SET", "a", "x".repeat(MEGABYTE));
+            try (Socket socket = connectWithSmallBuffers()) {
+                byte[] requests = "GET a\r\n".repeat(100_000).getBytes(US_ASCII);
+                Future<Integer> writer = start(() -> {
+                    for (int i = 0; i < 200; i++) {
+                        socket.getOutputStream().write(requests);
+                    }
+                    return 0;
+                });
+                for (int i = 0; i < 2_000; i++) {
+                    other.call("GET", "none");
+                }
+                assertThat(writer).isNotDone();
+            }
+        }
+
+        private Socket connectWithSmallBuffers() throws IOException {
+            Socket socket = new Socket();
+            socket.setSendBufferSize(16 << 10);
+            socket.setReceiveBufferSize(64 << 10);
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port()));
+            return socket;
         }
 
         /** Writes on one thread, and checks the replies on this one. Returns their number. */
