@@ -12,20 +12,22 @@ import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
 import io.clusterwire.routing.CommandRouting;
-import io.clusterwire.routing.CommandRouting.Target;
-import io.clusterwire.routing.CommandRouting.Use;
 import io.clusterwire.routing.ErrorDecision;
-import io.clusterwire.routing.Idempotence;
-import io.clusterwire.routing.ReplyMerge;
-import io.clusterwire.routing.SplitCommand;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions that docs/codecs/routing.md shows. */
 class RoutingGuideTest {
+    private final Client client = new Client();
+
     @Test
     void shouldRouteDeclaredCommands() {
         CommandTable commands = CommandTable.builtIn().declaring("""
@@ -51,13 +53,35 @@ class RoutingGuideTest {
     }
 
     @Test
-    void shouldMergeRepliesInTheOrderOfTheKeys() {
-        assertThat(execute("MGET a b {a}c")).hasToString("*[:15495, :3300, :15495]");
+    void shouldMergeRepliesInTheOrderOfTheKeys() throws IOException {
+        assertThat(client.execute("MGET a b {a}c")).hasToString("*[:15495, :3300, :15495]");
     }
 
-    @Test
-    void shouldRefuseWhatNeedsAConnectionOfItsOwn() {
-        assertThat(execute("WAIT 1 0").text()).contains("a connection of its own");
+    /** Clients fall back from HELLO only after these words. */
+    @ParameterizedTest
+    @ValueSource(strings = {"WAIT 1 0", "HELLO 3", "WATCH a", "EXEC", "DISCARD", "MSETEX 1 a 1 EX 10"})
+    void shouldRefuseOneCommand(String line) throws IOException {
+        assertThat(client.execute(line).text()).startsWith("ERR unknown command");
+        assertThat(client.execute("GET a").isError()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXEC, EXECABORT", "DISCARD, OK"})
+    void shouldRefuseAWholeTransaction(String end, String reply) throws IOException {
+        assertThat(client.execute("MULTI").text()).isEqualTo("OK");
+        for (String line : List.of("DEL a", "MULTI", "DISCARD now", "RESET", "DEL a b", "FLUSHALL")) {
+            assertThat(client.execute(line).text()).startsWith("ERR ");
+        }
+        assertThat(client.execute(end).text()).startsWith(reply);
+        assertThat(client.sent).isEmpty();
+        assertThat(client.execute("GET a").isError()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET a, true", "TIME, true", "SET a 1, false", "DEL a, false", "EVAL s 1 a, false"})
+    void shouldRetryNoWrite(String line, boolean isRetryable) throws IOException {
+        client.execute(line);
+        assertThat(client.sent).containsExactly(isRetryable);
     }
 
     @Test
@@ -76,38 +100,20 @@ class RoutingGuideTest {
         assertThat(errors).isOne();
     }
 
-    private static RespValue execute(String line) {
-        CommandRouting routing = new CommandRouting(CommandTable.builtIn());
-        ByteBuf in = Unpooled.copiedBuffer(line + "\r\n", UTF_8);
-        RespRequestReader reader = new RespRequestReader();
-        reader.next(in);
+    /** Nodes on which the value of each key is its slot. */
+    private static final class Client extends RoutingGuide {
+        /** For each command that was sent, whether it may be retried. */
+        final List<Boolean> sent = new ArrayList<>();
 
-        Target target = routing.route(reader, in);
-        if (routing.use() != Use.SHARED) {
-            return RespText.error("ERR this command needs a connection of its own");
+        Client() {
+            super(List.of());
         }
-        boolean isScript = routing.isScript(); // now: the routing describes only the last request
-        Idempotence idempotence = routing.idempotence();
-        assertThat(target).isEqualTo(Target.SLOTS);
 
-        SplitCommand split = new SplitCommand(routing);
-        ReplyMerge merge = new ReplyMerge(split);
-        ByteBuf[] parts = new ByteBuf[split.size()];
-        for (int part = 0; part < parts.length; part++) {
-            parts[part] = Unpooled.buffer();
-            split.writeTo(part, parts[part]);
+        @Override
+        RespValue call(int slot, ByteBuf command, boolean isScript, boolean isRetryable) {
+            sent.add(isRetryable);
+            int keys = new RespRequestReader().next(command) - 1;
+            return RespAggregate.of(RespType.ARRAY, false, Collections.nCopies(keys, RespScalar.of(slot)));
         }
-        for (int part = 0; part < parts.length; part++) {
-            merge.add(part, call(split.slot(part), parts[part], isScript, idempotence));
-        }
-        return merge.reply();
-    }
-
-    /** A node on which the value of each key is its slot. */
-    private static RespValue call(int slot, ByteBuf command, boolean isScript, Idempotence idempotence) {
-        assertThat(isScript).isFalse();
-        assertThat(idempotence).isEqualTo(Idempotence.SAME_REPLY);
-        int keys = new RespRequestReader().next(command) - 1;
-        return RespAggregate.of(RespType.ARRAY, false, Collections.nCopies(keys, RespScalar.of(slot)));
     }
 }
