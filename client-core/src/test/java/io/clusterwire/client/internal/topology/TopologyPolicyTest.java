@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.client.internal.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
