@@ -96,7 +96,7 @@ final class Conversation {
                     && call.failure.reason() == Reason.TIMEOUT) {
                 violations.add("stuck: " + call);
             }
-            if (call.isAwaited && call.failure != null && call.failure.isOvertaken()) {
+            if (call.isAwaited && call.failure != null && call.failure.reason() == Reason.OVERTAKEN) {
                 violations.add("overtaken: " + call);
             }
         }

@@ -1,5 +1,6 @@
 package io.clusterwire.client;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
@@ -227,7 +228,7 @@ final class Outage {
         boolean isLate = fault == Fault.HALF_OPEN
                 ? delay > HALF_OPEN_DELAY && (cluster.wasSentToHalfOpen(call) || !needs(keys, victim))
                 : delay > LONGEST_DELAY && !needsFailing && !endsWithScript(call, keys);
-        boolean wasRefused = call.failure != null && call.failure.isNodeFailing();
+        boolean wasRefused = call.failure != null && call.failure.reason() == Reason.NODE_FAILING;
         if (wasRefused && !(fault == Fault.HALF_OPEN ? needs(keys, victim) : needsFailing)) {
             violations.add("refused for a healthy shard after " + fault + " of " + victim + ": " + call);
         }

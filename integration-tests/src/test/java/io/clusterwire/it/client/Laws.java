@@ -3,6 +3,7 @@ package io.clusterwire.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testkit.TestCluster;
 import java.net.InetSocketAddress;
@@ -193,7 +194,7 @@ public final class Laws {
                         () -> round.confirmed.accumulateAndGet(value, Math::max),
                         failure -> {
                             // Nothing can overtake the last number.
-                            (value < NUMBERS && failure instanceof ClientException e && e.isOvertaken()
+                            (value < NUMBERS && failure instanceof ClientException e && e.reason() == Reason.OVERTAKEN
                                             ? overtaken
                                             : failedSets)
                                     .incrementAndGet();
@@ -227,7 +228,8 @@ public final class Laws {
                 confirm.run();
             } else {
                 errors.incrementAndGet();
-                if (firstError == null || (firstError instanceof ClientException first && first.isOvertaken())) {
+                if (firstError == null
+                        || (firstError instanceof ClientException first && first.reason() == Reason.OVERTAKEN)) {
                     firstError = cause;
                 }
                 fail.accept(cause == null ? failure : cause);

@@ -6,6 +6,7 @@ import static io.clusterwire.resp.ReplyDecoder.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
 import io.clusterwire.it.support.Live;
@@ -103,7 +104,8 @@ class ScriptsIT {
             send("c", 50);
             sent.forEach(one -> one.reply.exceptionally(failure -> 0L).join());
         }
-        assertThat(checkOrder("c")).allMatch(failure -> failure.isOvertaken() && !failure.mayBeExecuted());
+        assertThat(checkOrder("c"))
+                .allMatch(failure -> failure.reason() == Reason.OVERTAKEN && !failure.mayBeExecuted());
     }
 
     @Test

@@ -125,7 +125,7 @@ class PauseTest {
             return first.isDone();
         });
 
-        assertThat(first.get().isNodeFailing()).isTrue();
+        assertThat(first.get().reason()).isEqualTo(Reason.NODE_FAILING);
     }
 
     private void keepLate(Future<?> call, AtomicInteger turns) {

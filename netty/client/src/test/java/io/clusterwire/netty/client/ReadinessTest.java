@@ -66,7 +66,7 @@ class ReadinessTest {
         other.replies.put("PING", "");
         ClusterClient client =
                 seed.client().options(ClientOptions.DEFAULT.withFailFast(true)).connect();
-        assertThat(failure(client.ready()).isNodeFailing()).isTrue();
+        assertThat(failure(client.ready()).reason()).isEqualTo(Reason.NODE_FAILING);
     }
 
     @Test
