@@ -47,7 +47,10 @@ class ClientCoreTest {
     @Test
     void limitsCommandsThatWaitForTheNodes() {
         ClientCore<String> client = new ClientCore<>(
-                ClientOptions.DEFAULT.withLoad(1, 1, 1_000),
+                ClientOptions.DEFAULT
+                        .withMaxUnfinishedCommands(1)
+                        .withMaxUnfinishedPerNode(1)
+                        .withMaxUnfinishedBytes(1_000),
                 List.of(InetSocketAddress.createUnresolved("node", 7000)),
                 1,
                 0);
@@ -69,7 +72,7 @@ class ClientCoreTest {
 
     @Test
     void acceptsMoreConnectionsThanSlots() {
-        new Scenario(ClientOptions.DEFAULT.withConnections(Integer.MAX_VALUE))
+        new Scenario(ClientOptions.DEFAULT.withConnectionsPerNode(Integer.MAX_VALUE))
                 .run()
                 .call("GET a1", CallOptions.DEFAULT)
                 .expect(List.of("A: GET a1"));
@@ -162,7 +165,11 @@ class ClientCoreTest {
     void refusesMoreBytesThanItsLimit() {
         // The first command has 70 bytes, the second 30.
         String first = "SET a1 " + "x".repeat(40);
-        Scenario scenario = new Scenario(ClientOptions.DEFAULT.withLoad(10, 10, 100)).run();
+        Scenario scenario = new Scenario(ClientOptions.DEFAULT
+                        .withMaxUnfinishedCommands(10)
+                        .withMaxUnfinishedPerNode(10)
+                        .withMaxUnfinishedBytes(100))
+                .run();
         scenario.call(first, CallOptions.DEFAULT).call("SET a1 y", CallOptions.DEFAULT);
         scenario.expect(List.of("A: " + first, "A: SET a1 y"));
         scenario.call("PING", CallOptions.DEFAULT).expect(List.of("PING failed: OVERLOAD"));

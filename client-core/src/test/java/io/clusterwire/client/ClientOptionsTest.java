@@ -8,6 +8,8 @@ import io.clusterwire.resp.RespLimits;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -26,12 +28,14 @@ class ClientOptionsTest {
                 .withDatabase(4)
                 .withSetup("CLIENT", "TRACKING", "ON")
                 .withSetup("CLIENT", "NO-TOUCH", "ON")
-                .withConnections(5)
+                .withConnectionsPerNode(5)
                 .withReadRule(ReadRule.NEAR_NODE)
                 .withZone("z")
                 .withResendRule(ResendRule.NEVER)
                 .withOrder(false)
-                .withLoad(6, 7, 8)
+                .withMaxUnfinishedCommands(6)
+                .withMaxUnfinishedPerNode(7)
+                .withMaxUnfinishedBytes(8)
                 .withLimits(limits)
                 .withTimeout(MILLISECOND);
 
@@ -44,14 +48,14 @@ class ClientOptionsTest {
                 .returns(
                         List.of(List.of("CLIENT", "TRACKING", "ON"), List.of("CLIENT", "NO-TOUCH", "ON")),
                         ClientOptions::setup)
-                .returns(5, ClientOptions::connections)
+                .returns(5, ClientOptions::connectionsPerNode)
                 .returns(ReadRule.NEAR_NODE, ClientOptions::readRule)
                 .returns("z", ClientOptions::zone)
                 .returns(ResendRule.NEVER, ClientOptions::resendRule)
                 .returns(false, ClientOptions::isOrdered)
-                .returns(6, ClientOptions::calls)
-                .returns(7, ClientOptions::callsPerNode)
-                .returns(8L, ClientOptions::bytes)
+                .returns(OptionalInt.of(6), ClientOptions::maxUnfinishedCommands)
+                .returns(OptionalInt.of(7), ClientOptions::maxUnfinishedPerNode)
+                .returns(OptionalLong.of(8), ClientOptions::maxUnfinishedBytes)
                 .returns(limits, ClientOptions::limits)
                 .returns(MILLISECOND, ClientOptions::timeout);
         assertThat(options.protocol()).as("the original").isEqualTo(2);
@@ -83,10 +87,11 @@ class ClientOptionsTest {
         assertRejected("protocol: 1 (expected: 2 or 3)", options -> options.withProtocol(1));
         assertRejected("protocol: 4 (expected: 2 or 3)", options -> options.withProtocol(4));
         assertRejected("database: -1 (expected: >= 0)", options -> options.withDatabase(-1));
-        assertRejected("connections: 0 (expected: >= 1)", options -> options.withConnections(0));
-        assertRejected("calls: 0 (expected: >= 1)", options -> options.withLoad(0, 1, 1));
-        assertRejected("callsPerNode: 0 (expected: >= 1)", options -> options.withLoad(1, 0, 1));
-        assertRejected("bytes: 0 (expected: >= 1)", options -> options.withLoad(1, 1, 0));
+        assertRejected("connectionsPerNode: 0 (expected: >= 1)", options -> options.withConnectionsPerNode(0));
+        assertRejected("maxUnfinishedCommands: 0 (expected: >= 1)", options -> options.withMaxUnfinishedCommands(0));
+        assertRejected("maxUnfinishedPerNode: 0 (expected: >= 1)", options -> options.withMaxUnfinishedPerNode(0));
+        assertRejected("maxUnfinishedBytes: 0 (expected: >= 1)", options -> options.withMaxUnfinishedBytes(0));
+        assertRejected("setup: no words (expected: a command)", ClientOptions::withSetup);
         assertRejected(
                 "timeout: PT0.000999999S (expected: 1 ms or more)",
                 options -> options.withTimeout(MILLISECOND.minusNanos(1)));
@@ -101,10 +106,31 @@ class ClientOptionsTest {
     }
 
     @Test
+    void printsNoSecret() {
+        ClientOptions options = ClientOptions.DEFAULT
+                .withPassword("app", "secret")
+                .withSetup("AUTH", "secret")
+                .withOptionalSetup("AUTH", "secret")
+                .withMaxUnfinishedPerNode(7);
+
+        assertThat(options.toString())
+                .contains("user=app", "maxUnfinishedPerNode=7", "maxUnfinishedBytes=default")
+                .doesNotContain("secret");
+    }
+
+    @Test
     void acceptsTheLeastValues() {
-        ClientOptions least =
-                ClientOptions.DEFAULT.withDatabase(0).withConnections(1).withLoad(1, 1, 1);
-        assertThat(List.of(least.database(), least.connections(), least.calls(), least.callsPerNode()))
+        ClientOptions least = ClientOptions.DEFAULT
+                .withDatabase(0)
+                .withConnectionsPerNode(1)
+                .withMaxUnfinishedCommands(1)
+                .withMaxUnfinishedPerNode(1)
+                .withMaxUnfinishedBytes(1);
+        assertThat(List.of(
+                        least.database(),
+                        least.connectionsPerNode(),
+                        least.maxUnfinishedCommands().orElseThrow(),
+                        least.maxUnfinishedPerNode().orElseThrow()))
                 .containsExactly(0, 1, 1, 1);
     }
 }

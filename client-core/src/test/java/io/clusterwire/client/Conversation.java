@@ -58,9 +58,11 @@ final class Conversation {
         breaks = random.nextInt(4) > 0;
         ClientOptions options = given.withTimeout(Duration.ofMinutes(2))
                 .withProtocol(2 + random.nextInt(2))
-                .withConnections(1 + random.nextInt(2))
+                .withConnectionsPerNode(1 + random.nextInt(2))
                 .withReadRule(READ_RULES[random.nextInt(READ_RULES.length)])
-                .withLoad(MOST_CALLS, MOST_CALLS, 1 << 20);
+                .withMaxUnfinishedCommands(MOST_CALLS)
+                .withMaxUnfinishedPerNode(MOST_CALLS)
+                .withMaxUnfinishedBytes(1 << 20);
         cluster = new SimulatedCluster(random, options, random.nextInt(4) > 0);
         outage = new Outage(random, cluster);
     }

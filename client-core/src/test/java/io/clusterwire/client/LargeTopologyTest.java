@@ -24,7 +24,11 @@ class LargeTopologyTest {
     private static final int STEP = 4_000;
 
     private final ClientCore<Integer> core = new ClientCore<>(
-            ClientOptions.DEFAULT.withTimeout(Duration.ofMinutes(10)).withLoad(2 * COMMANDS, 2 * COMMANDS, 1 << 30),
+            ClientOptions.DEFAULT
+                    .withTimeout(Duration.ofMinutes(10))
+                    .withMaxUnfinishedCommands(2 * COMMANDS)
+                    .withMaxUnfinishedPerNode(2 * COMMANDS)
+                    .withMaxUnfinishedBytes(1 << 30),
             List.of(InetSocketAddress.createUnresolved("n0", 1)),
             1,
             0);

@@ -38,20 +38,29 @@ class OutageLimitsTest {
 
     @Test
     void appliesAGivenLimitOfBytesToAFailingNodeAndNeverExceedsIt() {
-        hang(ClientOptions.DEFAULT.withLoad(1_000, 1_000, 205_000));
+        hang(ClientOptions.DEFAULT
+                .withMaxUnfinishedCommands(1_000)
+                .withMaxUnfinishedPerNode(1_000)
+                .withMaxUnfinishedBytes(205_000));
         assertThat(accepted(30, "SET", "b", VALUE)).isEqualTo(20);
         assertThat(accepted(1, "SET", "c", VALUE.substring(5_000))).isZero();
     }
 
     @Test
     void appliesAGivenLimitOfCommandsToTheirParts() {
-        hang(ClientOptions.DEFAULT.withLoad(100, 60, 1 << 20));
+        hang(ClientOptions.DEFAULT
+                .withMaxUnfinishedCommands(100)
+                .withMaxUnfinishedPerNode(60)
+                .withMaxUnfinishedBytes(1 << 20));
         assertThat(accepted(60, "MGET", "b", "f")).isEqualTo(49);
     }
 
     @Test
     void protectsOtherShardsWithTheGivenLimitForOneNode() {
-        hang(ClientOptions.DEFAULT.withLoad(100, 50, 1 << 20));
+        hang(ClientOptions.DEFAULT
+                .withMaxUnfinishedCommands(100)
+                .withMaxUnfinishedPerNode(50)
+                .withMaxUnfinishedBytes(1 << 20));
         assertThat(accepted(60, "GET", "b")).isEqualTo(49);
         assertThat(accepted(50, "GET", "a")).isEqualTo(50);
     }

@@ -47,7 +47,6 @@ class ClientOptionsTableTest {
     }
 
     private static Map<String, String> valuesOf(ClientOptions options) {
-        String load = text(options.calls()) + "; " + text(options.callsPerNode()) + "; " + (options.bytes() >> 20);
         return Map.ofEntries(
                 entry("withPassword", text(options.password())),
                 entry("withProtocol", text(options.protocol())),
@@ -55,8 +54,8 @@ class ClientOptionsTableTest {
                 entry("withDatabase", text(options.database())),
                 entry("withSetup", text(options.setup())),
                 entry("withOptionalSetup", text(options.optionalSetup())),
-                entry("withConnections", text(options.connections())),
-                entry("withMaxLinks", text(options.maxLinks())),
+                entry("withConnectionsPerNode", text(options.connectionsPerNode())),
+                entry("withMaxConnections", text(options.maxConnections())),
                 entry("withReadRule", text(options.readRule())),
                 entry("withZone", text(options.zone())),
                 entry("withResendRule", text(options.resendRule())),
@@ -65,7 +64,11 @@ class ClientOptionsTableTest {
                 entry("withFailFast", text(options.failsFast())),
                 entry("withOrder", text(options.isOrdered())),
                 entry("withTimeout", options.timeout().toSeconds() + " s"),
-                entry("withLoad", load + " MiB"),
+                entry(
+                        "withMaxUnfinishedCommands",
+                        options.maxUnfinishedCommands().isEmpty() ? "100,000, shared" : "given"),
+                entry("withMaxUnfinishedPerNode", options.maxUnfinishedPerNode().isEmpty() ? "a share" : "given"),
+                entry("withMaxUnfinishedBytes", options.maxUnfinishedBytes().isEmpty() ? "256 MiB, shared" : "given"),
                 entry("withLimits", options.limits().equals(RespLimits.DEFAULT) ? "RespLimits.DEFAULT" : "others"),
                 entry("withCommands", options.commands().equals(CommandTable.builtIn()) ? "built-in" : "others"));
     }

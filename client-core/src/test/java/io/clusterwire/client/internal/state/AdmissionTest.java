@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * to hang.
  */
 class AdmissionTest {
-    private static final ClientOptions GIVEN = ClientOptions.DEFAULT.withLoad(1_000, 10, 64_000);
+    private static final ClientOptions GIVEN = ClientOptions.DEFAULT
+            .withMaxUnfinishedCommands(1_000)
+            .withMaxUnfinishedPerNode(10)
+            .withMaxUnfinishedBytes(64_000);
     private static final long MEMORY = 320_000;
 
     private Cluster cluster;
@@ -143,10 +146,38 @@ class AdmissionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"commands, 20000", "bytes, 50000", "node, 30000"})
+    void appliesOneGivenLimitExactlyAndKeepsTheOtherDefaults(String given, int most) {
+        ClientOptions usual = ClientOptions.DEFAULT;
+        start(
+                switch (given) {
+                    case "commands" -> usual.withMaxUnfinishedCommands(most);
+                    case "node" -> usual.withMaxUnfinishedPerNode(most);
+                    default -> usual.withMaxUnfinishedBytes(1 << 20);
+                },
+                "ABC");
+        Node node = node("A");
+
+        int accepted = 0;
+        for (; admission.overload(1, 1, node, node) == null; accepted++) {
+            admission.charge(admission.shareOf(node), 1, 1);
+            node.countCalls(1);
+        }
+
+        assertThat(accepted).isEqualTo(most);
+    }
+
+    @ParameterizedTest
     @CsvSource({"false, 50000", "true, 10000"})
     void letsANodeExceedItsLimitOnlyByDefault(boolean isGiven, int most) {
         ClientOptions usual = ClientOptions.DEFAULT;
-        start(isGiven ? usual.withLoad(usual.calls(), usual.callsPerNode(), usual.bytes()) : usual, "A");
+        start(
+                isGiven
+                        ? usual.withMaxUnfinishedCommands(100_000)
+                                .withMaxUnfinishedPerNode(10_000)
+                                .withMaxUnfinishedBytes(256 << 20)
+                        : usual,
+                "A");
         node("A").countCalls(most - 1);
         assertThat(admission.overload(1, 1, node("A"), node("A"))).isNull();
         node("A").countCalls(1);
@@ -155,7 +186,12 @@ class AdmissionTest {
 
     @Test
     void leavesNoRoomForOtherShardsWithinGivenLimits() {
-        start(ClientOptions.DEFAULT.withLoad(20_000, 20_000, 1_000), "AB");
+        start(
+                ClientOptions.DEFAULT
+                        .withMaxUnfinishedCommands(20_000)
+                        .withMaxUnfinishedPerNode(20_000)
+                        .withMaxUnfinishedBytes(1_000),
+                "AB");
         node("A").countCalls(10_000);
         assertThat(admission.overload(20_000, 1_000, node("A"), node("A"))).isNull();
     }

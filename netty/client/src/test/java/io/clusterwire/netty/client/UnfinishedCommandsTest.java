@@ -26,7 +26,10 @@ class UnfinishedCommandsTest {
         node.replies.put("MGET", "");
         node.replies.put("GET", "");
         ClusterClient client = node.client()
-                .options(ClientOptions.DEFAULT.withLoad(3, 100, 1000))
+                .options(ClientOptions.DEFAULT
+                        .withMaxUnfinishedCommands(3)
+                        .withMaxUnfinishedPerNode(100)
+                        .withMaxUnfinishedBytes(1000))
                 .connect();
         client.ready().get();
         assertThat(unfinished(client)).isZero();
