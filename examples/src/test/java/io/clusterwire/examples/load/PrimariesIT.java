@@ -60,7 +60,7 @@ class PrimariesIT {
 
         primary.closeClients();
         assertThat(failure()).isEmpty();
-        assertThat(client.counters().join().closedLinks()).containsKey("lost");
+        assertThat(client.counters().join().closedConnections()).containsKey("lost");
     }
 
     @Test

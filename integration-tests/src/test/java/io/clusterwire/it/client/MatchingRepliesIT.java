@@ -97,7 +97,7 @@ class MatchingRepliesIT {
             for (Future<?> reader : readers) {
                 reader.get();
             }
-            assertThat(client.counters().join().closedLinks()).doesNotContainKeys("lost", "silent", "unreadable");
+            assertThat(client.counters().join().closedConnections()).doesNotContainKeys("lost", "silent", "unreadable");
         } finally {
             isOver.set(true);
             threads.shutdown();

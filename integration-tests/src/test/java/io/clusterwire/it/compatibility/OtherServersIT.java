@@ -283,6 +283,6 @@ class OtherServersIT {
             cluster.node(i).call("CLIENT", "KILL", "TYPE", "normal");
         }
         writer.awaitWrites();
-        assertThat(client.counters().join().closedLinks()).containsKey("lost");
+        assertThat(client.counters().join().closedConnections()).containsKey("lost");
     }
 }

@@ -65,7 +65,7 @@ class PauseTest {
             });
         });
         assertThat(call.get()).isNotNull();
-        assertThat(client.counters().get().closedLinks()).isEmpty();
+        assertThat(client.counters().get().closedConnections()).isEmpty();
     }
 
     @Test

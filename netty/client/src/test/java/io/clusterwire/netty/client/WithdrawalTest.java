@@ -50,7 +50,7 @@ class WithdrawalTest {
         CompletableFuture<RespValue> call = client.call("BLPOP", "k", "0");
         Channel blocked = node.next("BLPOP").channel();
         CompletableFuture<Long> abandoned = call.handle(
-                (reply, failure) -> client.counters().join().closedLinks().get("abandoned"));
+                (reply, failure) -> client.counters().join().closedConnections().get("abandoned"));
         way.accept(call);
         assertThat(abandoned.get()).isEqualTo(1);
         blocked.closeFuture().sync();
