@@ -40,7 +40,7 @@ class ClientCoreTest {
 
     @Test
     void endsCommandsOfSessionsThatAreNotOpen() {
-        core.submit("x", command("GET", "a"), CallOptions.DEFAULT.withSession(7), 0);
+        core.submit("x", command("GET", "a"), CallOptions.DEFAULT, 7, 0);
         assertFailure(Reason.UNSUPPORTED);
     }
 

@@ -69,7 +69,7 @@ class ClientOptionsTest {
                 .withoutWrites()
                 .withSlot(0)
                 .withNode(node)
-                .withSession(9)
+                .withAwaited(true)
                 .withTimeout(MILLISECOND);
 
         assertThat(options.withSlot(16383))
@@ -77,8 +77,9 @@ class ClientOptionsTest {
                 .returns(true, CallOptions::isWithoutWrites)
                 .returns(16383, CallOptions::slot)
                 .returns(node, CallOptions::node)
-                .returns(9, CallOptions::session)
+                .returns(true, CallOptions::isAwaited)
                 .returns(MILLISECOND, CallOptions::timeout);
+        assertThat(options.toString()).contains("timeout=PT0.001S", "slot=0", "awaited=true");
         assertThat(options.slot()).as("the original").isZero();
     }
 

@@ -229,22 +229,26 @@ final class Conversation {
                 cluster.submit("GET x", CallOptions.DEFAULT).failure.reason());
     }
 
-    private void submit(String command, CallOptions options) {
+    private void submit(String command, int session) {
+        CallOptions options = CallOptions.DEFAULT;
         boolean isShort = breaks && !outage.hasBegun() && random.nextInt(20) == 0;
-        cluster.submit(command, isShort ? options.withTimeout(Duration.ofMillis(1 + random.nextInt(20))) : options);
+        cluster.submit(
+                command, isShort ? options.withTimeout(Duration.ofMillis(1 + random.nextInt(20))) : options, session);
     }
 
     /** A thread sends commands one after the other, and some give up early. */
-    private void await(List<String> commands, CallOptions options, Runnable end) {
-        CallOptions awaited = options.withAwaited(true);
+    private void await(List<String> commands, int session, Runnable end) {
+        CallOptions awaited = CallOptions.DEFAULT.withAwaited(true);
         boolean isShort = breaks && random.nextInt(3) == 0;
         Submitted call = cluster.submit(
-                commands.getFirst(), isShort ? awaited.withTimeout(Duration.ofMillis(1 + random.nextInt(5))) : awaited);
+                commands.getFirst(),
+                isShort ? awaited.withTimeout(Duration.ofMillis(1 + random.nextInt(5))) : awaited,
+                session);
         if (isShort) {
             cluster.stallAt(call, random.nextBoolean());
         }
         List<String> rest = commands.subList(1, commands.size());
-        continuations.put(call, rest.isEmpty() ? end : () -> await(rest, options, end));
+        continuations.put(call, rest.isEmpty() ? end : () -> await(rest, session, end));
     }
 
     private void submitAny(int slot) {
@@ -259,15 +263,14 @@ final class Conversation {
         String other = random.nextBoolean() ? second : "{" + (slot + 1) % 3 + "}" + first;
         if (random.nextInt(threads > 0 ? 10 : 30) == 0) {
             int session = cluster.core.openSession(SimulatedCluster.SLOTS[slot]);
-            CallOptions options = CallOptions.DEFAULT.withSession(session);
             List<String> commands = List.of(
                     "WATCH " + key,
                     "GET " + (random.nextBoolean() ? key : second),
                     "MULTI; APPEND " + key + " watched" + number + "; EXEC");
             if (waits) {
-                await(commands, options, () -> cluster.core.closeSession(session));
+                await(commands, session, () -> cluster.core.closeSession(session));
             } else {
-                commands.forEach(command -> submit(command, options));
+                commands.forEach(command -> submit(command, session));
                 cluster.core.closeSession(session);
             }
             return;
@@ -296,15 +299,13 @@ final class Conversation {
         };
         if (waits) {
             // A failure frees the thread at once. Its next command for the key may take another connection.
-            await(List.of(command), CallOptions.DEFAULT, () -> {
+            await(List.of(command), 0, () -> {
                 if (cluster.submitted.get(number).failure != null) {
-                    submit(
-                            random.nextInt(4) > 0 ? "BLPOP " + key + " 0" : "SET " + key + " after" + number,
-                            CallOptions.DEFAULT);
+                    submit(random.nextInt(4) > 0 ? "BLPOP " + key + " 0" : "SET " + key + " after" + number, 0);
                 }
             });
         } else {
-            submit(command, CallOptions.DEFAULT);
+            submit(command, 0);
         }
     }
 }

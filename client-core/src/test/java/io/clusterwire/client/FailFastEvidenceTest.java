@@ -123,7 +123,7 @@ class FailFastEvidenceTest {
 
     private int watch() {
         int session = scenario.core.openSession(SLOT_D);
-        scenario.call("WATCH d1", USUAL.withSession(session));
+        scenario.call("WATCH d1", USUAL, session);
         return session;
     }
 
@@ -261,7 +261,7 @@ class FailFastEvidenceTest {
         answer("+x", "GET a1");
         answer("-ERR max number of clients reached", "A: HELLO 3");
         int session = scenario.core.openSession(SLOT_D);
-        scenario.call(command, command.startsWith("WATCH") ? LONG_WAIT.withSession(session) : LONG_WAIT);
+        scenario.call(command, LONG_WAIT, command.startsWith("WATCH") ? session : 0);
         scenario.call("GET d1", LONG_WAIT).after(3_000);
         scenario.call("BLPOP a2 0", USUAL).expect(List.of("also BLPOP a2 0 failed: fast"));
 
@@ -274,7 +274,7 @@ class FailFastEvidenceTest {
     void usesTheSharedConnectionWhileAnotherOneIsSilent() {
         answer("+x", "GET a1");
         int session = scenario.core.openSession(SLOT_D);
-        scenario.call("INCR d1", LONG_WAIT.withSession(session)).after(1_000);
+        scenario.call("INCR d1", LONG_WAIT, session).after(1_000);
         scenario.call("GET d1", USUAL).expect(List.of("also GET d1 failed: fast"));
 
         scenario.call("GET a1", USUAL).expect(List.of("GET a1 = x"));

@@ -34,8 +34,12 @@ class FailFastRulesTest {
     }
 
     private boolean failsFast(String command, CallOptions options) {
+        return failsFast(command, options, 0);
+    }
+
+    private boolean failsFast(String command, CallOptions options, int session) {
         scenario.takeDecisions();
-        return scenario.call(command, options).takeDecisions().contains(command + " failed: fast");
+        return scenario.call(command, options, session).takeDecisions().contains(command + " failed: fast");
     }
 
     private void assertRefused(String command, CallOptions options) {
@@ -46,8 +50,8 @@ class FailFastRulesTest {
         assertThat(failsFast(command, options)).as("%s fails fast", command).isFalse();
     }
 
-    private CallOptions inSession(String slot) {
-        return LONG_WAIT.withSession(scenario.core.openSession(SlotHash.slot(slot)));
+    private int session(String slot) {
+        return scenario.core.openSession(SlotHash.slot(slot));
     }
 
     private void cancel(String command) {
@@ -179,7 +183,7 @@ class FailFastRulesTest {
     @Test
     void takesARefusedWatchAsTheProbeForKeys() {
         answer(DOWN, "WATCH d1");
-        scenario.call("WATCH d1", inSession("d")).after(2_000);
+        scenario.call("WATCH d1", LONG_WAIT, session("d")).after(2_000);
 
         assertRefused("GET a1", USUAL);
     }
@@ -187,9 +191,10 @@ class FailFastRulesTest {
     @Test
     void takesAnUnansweredWatchAsTheProbeOnlyForWatch() {
         answerLate();
-        scenario.call("WATCH d1", inSession("d").withTimeout(OPTIONS.timeout()));
+        scenario.call("WATCH d1", LONG_WAIT.withTimeout(OPTIONS.timeout()), session("d"));
 
-        assertRefused("WATCH a1", inSession("a").withTimeout(OPTIONS.timeout()));
+        assertThat(failsFast("WATCH a1", LONG_WAIT.withTimeout(OPTIONS.timeout()), session("a")))
+                .isTrue();
         assertAccepted("GET a1", USUAL);
     }
 
@@ -351,13 +356,13 @@ class FailFastRulesTest {
         leaveSpareConnection();
         keepRefusing("GET a1", "-CLUSTERDOWN Hash slot not served");
 
-        assertAccepted("GET d1", inSession("d"));
+        assertThat(failsFast("GET d1", LONG_WAIT, session("d"))).isFalse();
     }
 
     @Test
     void opensConnectionsToANodeThatServesKeysBesideASilentConnection() {
         answer("+x", "GET a1");
-        scenario.call("INCR d1", inSession("d")).after(1_100);
+        scenario.call("INCR d1", LONG_WAIT, session("d")).after(1_100);
         scenario.call("GET a1", USUAL).after(1_000).call("BLPOP a2 1", USUAL);
 
         assertAccepted("BLPOP a3 1", USUAL);
@@ -440,7 +445,7 @@ class FailFastRulesTest {
     void staysOpenAfterTheReplyToItsOwnCommand() {
         answer("+OK", "WATCH d1", "UNWATCH");
         int session = scenario.core.openSession(SlotHash.slot("d"));
-        scenario.call("WATCH d1", USUAL.withSession(session));
+        scenario.call("WATCH d1", USUAL, session);
         answer(LOADING, "ECHO x");
         scenario.call("ECHO x", AT_A.withTimeout(Duration.ofMinutes(1))).after(2_000);
         scenario.core.closeSession(session);

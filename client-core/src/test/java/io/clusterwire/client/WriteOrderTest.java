@@ -164,7 +164,7 @@ class WriteOrderTest {
     @Test
     void letsNoWriteOfASessionPassAFlushAtTheSilentNode() {
         flushWhileCIsSilent();
-        scenario.call("SET c1 x", DEFAULT.withSession(scenario.core.openSession(SlotHash.slot("c"))));
+        scenario.call("SET c1 x", DEFAULT, scenario.core.openSession(SlotHash.slot("c")));
         expect();
         reply("C.1", "+OK", "FLUSHALL = OK", "C: SET c1 x");
     }
