@@ -70,7 +70,7 @@ class NearCacheIT {
 
     private NearCache connect(Duration maxAge) {
         ClientBuilder builder = ClusterClient.builder(address)
-                .listener((name, node, duration, outcome) -> gets.addAndGet(name.equals("GET") ? 1 : 0));
+                .listener(command -> gets.addAndGet(command.name().equals("GET") ? 1 : 0));
         return new NearCache(builder, ClientOptions.DEFAULT, MAX_ENTRIES, maxAge);
     }
 

@@ -16,9 +16,15 @@ final class Observer {
     }
 
     /** Thread-safe. */
-    void finished(String name, @Nullable InetSocketAddress node, long startNanos, String outcome) {
+    void finished(
+            String name,
+            @Nullable InetSocketAddress node,
+            long startNanos,
+            String outcome,
+            @Nullable Throwable failure) {
         try {
-            listener.commandFinished(name, node, Duration.ofNanos(System.nanoTime() - startNanos), outcome);
+            listener.commandFinished(new FinishedCommand(
+                    name, node, Duration.ofNanos(System.nanoTime() - startNanos), outcome, failure));
         } catch (Throwable e) {
             Driver.LOG.log(Level.WARNING, "the listener has failed for a command", e);
         }

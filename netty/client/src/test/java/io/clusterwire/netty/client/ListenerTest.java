@@ -1,6 +1,7 @@
 package io.clusterwire.netty.client;
 
 import static io.clusterwire.netty.client.FakeNode.failure;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.RespValue;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,9 +36,11 @@ class ListenerTest implements ClientListener {
     }
 
     @Override
-    public void commandFinished(String name, InetSocketAddress at, Duration duration, String outcome) {
-        lastDuration = duration;
-        commands.add(name + " " + outcome + (at == null ? "" : at.equals(node.address) ? " at the node" : " at " + at));
+    public void commandFinished(FinishedCommand command) {
+        lastDuration = command.duration();
+        InetSocketAddress at = command.node();
+        commands.add(command.name() + " " + command.outcome()
+                + (at == null ? "" : at.equals(node.address) ? " at the node" : " at " + at));
     }
 
     @Test
@@ -65,6 +69,29 @@ class ListenerTest implements ClientListener {
                         "HGET ERROR at the node",
                         "MULTI OK at the node",
                         "MULTI ERROR at the node");
+    }
+
+    @Test
+    void shouldReportTheFailureOfEachCallThatIsNotOk() throws Exception {
+        node.replies.put("SET", "-OOM full\r\n");
+        BlockingQueue<FinishedCommand> finished = new LinkedBlockingQueue<>();
+        ClusterClient client = node.client().listener(finished::add).connect();
+
+        client.call("GET", "k").get();
+        assertThat(finished.remove().failure()).isNull();
+
+        client.call(VALUE, "SET", "k", "v").get();
+        assertThat(finished.remove().failure())
+                .isInstanceOfSatisfying(
+                        ErrorReplyException.class, e -> assertThat(e.code()).isEqualTo("OOM"));
+
+        Throwable unfit = client.call(LONG, "GET", "k").handle((_, e) -> e).get();
+        assertThat(finished.remove())
+                .returns("DECODER_FAILED", FinishedCommand::outcome)
+                .returns(unfit, FinishedCommand::failure);
+
+        Throwable refusal = failure(client.call("RENAME", "a", "b"));
+        assertThat(finished.remove().failure()).isSameAs(refusal);
     }
 
     @Test
@@ -120,7 +147,7 @@ class ListenerTest implements ClientListener {
     @Test
     void shouldContinueAfterAListenerThatThrows() throws Exception {
         ClusterClient client = node.client()
-                .listener((name, at, duration, outcome) -> {
+                .listener(_ -> {
                     throw new AssertionError("thrown by a test");
                 })
                 .connect();
