@@ -9,6 +9,11 @@ import java.util.concurrent.CountDownLatch;
  * executor if the loop has ended before the client.
  */
 record ClientThread(EventLoop loop, CountDownLatch clientEnded) {
+    static IllegalStateException waitRefused() {
+        return new IllegalStateException("waiting on the event loop of the client would stop it;"
+                + " use thenCompose, or wait on another thread");
+    }
+
     boolean isCurrent() {
         return loop.inEventLoop()
                 || (loop.isShutdown() && clientEnded.getCount() > 0 && GlobalEventExecutor.INSTANCE.inEventLoop());

@@ -40,8 +40,7 @@ class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
     private void checkThread() {
         if (!isDone() && thread != null && thread.isCurrent()) {
-            throw new IllegalStateException("waiting on the event loop of the client would stop it;"
-                    + " use thenCompose, or wait on another thread");
+            throw ClientThread.waitRefused();
         }
     }
 }
