@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClusterClient;
@@ -15,15 +16,20 @@ import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.TestCluster;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some releases of Valkey execute MSETEX at a primary that has given the slot away. */
 @Live
 class MsetexIT {
-    @Test
-    void shouldConfirmOnlyAWriteThatCanBeRead() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shouldConfirmOnlyAWriteThatCanBeRead(int protocol) {
         try (TestCluster cluster =
                         LiveServers.builder().primaries(2).replicas(0).start();
-                ClusterClient client = ClusterClient.connect(cluster.addresses().get(0))) {
+                ClusterClient client = ClusterClient.builder(cluster.addresses().get(0))
+                        .options(ClientOptions.DEFAULT.withProtocol(protocol))
+                        .connect()) {
             assumeFalse(cluster.node(0).call("MSETEX").text().contains("unknown command"));
             client.call("MSET", "a", "old", "b", "old").join();
             cluster.moveSlots(SlotSet.of(SlotHash.slot("a")), cluster.primaryOf("b"));
