@@ -11,6 +11,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.ClusterCommands;
+import io.clusterwire.netty.client.SyncCommands;
 import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.TestNode;
@@ -36,8 +37,9 @@ class ClientManualIT {
 
     private static String firstExample(String address) {
         try (ClusterClient client = ClusterClient.connect(address)) {
-            client.call(STRING, "SET", "user:{42}:name", "Ada").join();
-            String name = client.call(STRING, "GET", "user:{42}:name").join();
+            SyncCommands redis = client.sync();
+            redis.call(STRING, "SET", "user:{42}:name", "Ada");
+            String name = redis.call(STRING, "GET", "user:{42}:name");
             return name;
         }
     }
@@ -53,10 +55,20 @@ class ClientManualIT {
                         node.text("ACL", "SETUSER", "reader", "on", ">secret", "~*", "resetchannels", "+@all", "-set"));
         String reader = address.replace("://", "://reader:secret@");
 
-        assertThatThrownBy(() -> firstExample(reader)).hasCauseInstanceOf(ErrorReplyException.class);
+        assertThatThrownBy(() -> firstExample(reader)).isInstanceOf(ErrorReplyException.class);
         try (ClusterClient client = ClusterClient.connect(reader)) {
-            assertThatThrownBy(() -> GuideTasks.sellOne(client)).hasCauseInstanceOf(ErrorReplyException.class);
-            assertThatThrownBy(() -> GuideTasks.subscribe(client)).cause().hasMessageStartingWith("NOPERM");
+            assertThatThrownBy(() -> GuideTasks.sellOne(client)).isInstanceOf(ErrorReplyException.class);
+            assertThatThrownBy(() -> GuideTasks.subscribe(client)).hasMessageStartingWith("NOPERM");
+        }
+    }
+
+    @Test
+    void shouldGiveALockToOneCallerAndReturnFutures() {
+        try (ClusterClient client = ClusterClient.connect(LIVE.cluster().uris().get(0))) {
+            GuideTasks tasks = new GuideTasks(client);
+
+            assertThat(List.of(tasks.lock("first"), tasks.lock("second"))).containsExactly(true, false);
+            assertThat(tasks.future()).isOne();
         }
     }
 
