@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each code block in the Javadoc of the stable libraries is a part of {@link JavadocExamples}, wherever its lines break.
+ * Each code block in the Javadoc of the stable libraries and the client is a part of {@link JavadocExamples}, wherever its lines break.
  * Grammars and tables are in a plain {@code <pre>}.
  */
 class JavadocExamplesTest {
@@ -27,7 +27,9 @@ class JavadocExamplesTest {
                 "nodes-parser",
                 "cluster-bus-codec",
                 "command-routing",
-                "netty/resp"
+                "netty/resp",
+                "client-core",
+                "netty/client"
             })
     void shouldShowCodeThatIsCompiled(String module) throws IOException {
         String compiled = DocumentationTest.dense(Files.readString(COMPILED));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The files in {@code config/api} list the public signatures of the stable libraries, so that each change of one shows in a
+ * The files in {@code config/api} list the public signatures of the stable libraries and the client, so that each change of one shows in a
  * diff. They have what Revapi does not compare: constants of enums, null marks, varargs and the types of other libraries.
  */
 class PublicSignaturesTest {
@@ -40,7 +40,9 @@ class PublicSignaturesTest {
                 "nodes-parser",
                 "cluster-bus-codec",
                 "command-routing",
-                "netty/resp"
+                "netty/resp",
+                "client-core",
+                "netty/client"
             })
     void shouldListTheCurrentSignatures(String module) throws Exception {
         Path classes = Path.of("..", module, "target", "classes");
