@@ -29,10 +29,11 @@ import java.util.stream.Stream;
  */
 final class CompareClients {
     private static final String USAGE = """
-            Usage: clients.sh [--short] [--gets] [--mixed] [--bulk] [--parts] [--pipeline] [--connections] SERVER
+            Usage: clients.sh [--short] [--gets] [--mixed] [--waiting] [--bulk] [--parts] [--pipeline] [--connections] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
               --gets         GETs on three primaries; Jedis also with a shared executor, and our client also with epoll
               --mixed        calls of several kinds on three primaries
+              --waiting      sync() beside join(), and scripts and sessions of 100 threads on one slot
               --bulk         many keys, large values, scans, transactions and Pub/Sub on three primaries
               --parts        without sockets: the RESP handlers beside Netty's codec-redis, and the routing
               --pipeline     the codec alone on one socket
@@ -56,6 +57,7 @@ final class CompareClients {
         boolean isDefault = rest.size() == 1;
         boolean gets = rest.remove("--gets") || isDefault;
         boolean mixed = rest.remove("--mixed") || isDefault;
+        boolean waiting = rest.remove("--waiting") || isDefault;
         boolean bulk = rest.remove("--bulk") || isDefault;
         boolean parts = rest.remove("--parts") || isDefault;
         boolean pipeline = rest.remove("--pipeline") || isDefault;
@@ -76,6 +78,13 @@ final class CompareClients {
                 try (TestCluster cluster = start(rest.get(0), 3);
                         MixedLoads loads = new MixedLoads(cluster.node(0).port())) {
                     compare(loads, pool, millis);
+                }
+            }
+            if (waiting) {
+                try (TestCluster cluster = start(rest.get(0), 3);
+                        WaitingLoads loads = new WaitingLoads(cluster.node(0).port())) {
+                    compareKinds(loads.besideJoin(), "join()", pool, millis, () -> 0);
+                    compareKinds(loads.onOneSlot(), "Jedis", pool, millis, loads::foreignCpuNanos);
                 }
             }
             if (bulk) {

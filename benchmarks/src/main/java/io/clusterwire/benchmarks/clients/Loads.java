@@ -1,5 +1,7 @@
 package io.clusterwire.benchmarks.clients;
 
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+
 import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClientBuilder;
@@ -95,6 +97,11 @@ final class Loads implements AutoCloseable {
         }
         for (int threads : new int[] {1, THREADS}) {
             loads.add(new Load(FUTURES, threads, 1, () -> futures(clusterwire, 1)));
+            loads.add(new Load(
+                    "Clusterwire, sync()",
+                    threads,
+                    1,
+                    () -> check(clusterwire.sync().call(STRING, "GET", anyKey()))));
             loads.add(new Load("Clusterwire, blocking example", threads, 1, () -> blocking(1)));
             loads.add(new Load("Jedis, pool", threads, 1, () -> check(jedis.get(anyKey()))));
             loads.add(new Load("Lettuce, futures", threads, 1, () -> lettuceFutures(1)));
@@ -149,7 +156,7 @@ final class Loads implements AutoCloseable {
         replies.forEach(reply -> check(reply.toCompletableFuture().join()));
     }
 
-    static void check(String reply) {
+    static void check(@Nullable String reply) {
         if (!VALUE.equals(reply)) {
             throw new IllegalStateException("GET returned " + reply + " (expected: " + VALUE + ")");
         }
