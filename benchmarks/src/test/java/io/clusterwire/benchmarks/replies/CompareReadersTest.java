@@ -34,7 +34,8 @@ class CompareReadersTest {
     @Test
     void shouldPrintARatioForEachWayOfArrival() throws Exception {
         String rows = "list of 4 text";
-        assertThat(CompareReaders.table(CompareReaders.kinds(rows), List.of(CompareReaders.measureInNewJvm(rows, "2"))))
+        List<double[]> runs = Rounds.inNewJvms(CompareReaders.OneJvm.class, rows, "2", "1");
+        assertThat(CompareReaders.table(CompareReaders.kinds(rows), runs))
                 .startsWith("| replies | heap, whole |")
                 .containsPattern("\\| MGET, 4 values as String( \\| [\\d.]+){5} \\|\n\\| \\*\\*geometric mean");
     }
