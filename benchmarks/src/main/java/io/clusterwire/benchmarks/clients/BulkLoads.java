@@ -1,9 +1,11 @@
 package io.clusterwire.benchmarks.clients;
 
 import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.DOUBLE;
 import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.client.Batch;
@@ -13,8 +15,11 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,6 +41,7 @@ final class BulkLoads implements AutoCloseable {
     private static final int THREADS = 8;
     private static final int KEYS = 32_000;
     private static final int LARGE_KEYS = 16;
+    private static final int MEMBERS = 1_000;
     private static final int MESSAGES = 1_000;
     private static final String PAYLOAD = "p".repeat(100);
     /** The server publishes, so that only the delivery costs the client anything. */
@@ -45,6 +51,9 @@ final class BulkLoads implements AutoCloseable {
     private static final String PEER_CHANNEL = "{news}:b";
     private static final ReplyDecoder<List<@Nullable String>> STRINGS = listOf(STRING);
     private static final ReplyDecoder<List<@Nullable Long>> NUMBERS = listOf(LONG);
+    private static final ReplyDecoder<List<@Nullable Scored>> RANKING = listOf(tupleOf(STRING, DOUBLE, Scored::new));
+
+    private record Scored(@Nullable String member, @Nullable Double score) {}
 
     private final ClusterClient ours;
     private final RedisClusterClient jedis;
@@ -129,6 +138,7 @@ final class BulkLoads implements AutoCloseable {
                         () -> Arrays.equals(
                                 large, ours.call(BYTES, "GET", anyKey("large:")).join()),
                         () -> Arrays.equals(large, jedis.get(anyKey("large:").getBytes(UTF_8)))),
+                ranking(),
                 Kind.of("scan with COUNT 1000, for each key", 1, KEYS, this::scan, this::scanOfJedis),
                 Kind.of("transaction of 3 INCRs", THREADS, 1, this::transaction, this::transactionOfJedis),
                 Kind.of("Pub/Sub, for each message of 100 B", 1, MESSAGES, this::messages, this::messagesOfJedis));
@@ -213,6 +223,28 @@ final class BulkLoads implements AutoCloseable {
 
     private static String anyKey(String prefix) {
         return prefix + ThreadLocalRandom.current().nextInt(LARGE_KEYS);
+    }
+
+    private Kind ranking() {
+        Random random = new Random(1);
+        for (int i = 0; i < LARGE_KEYS; i++) {
+            Map<String, Double> scores = new HashMap<>();
+            for (int member = 0; member < MEMBERS; member++) {
+                scores.put("player:" + member, random.nextInt(1_000_000) / 100.0);
+            }
+            jedis.zadd("ranking:" + i, scores);
+        }
+        return Kind.of(
+                "ZRANGE WITHSCORES, for each of " + MEMBERS + " members",
+                THREADS,
+                MEMBERS,
+                () -> {
+                    List<@Nullable Scored> members = ours.call(
+                                    RANKING, "ZRANGE", anyKey("ranking:"), "0", "-1", "WITHSCORES")
+                            .join();
+                    return members != null && members.size() == MEMBERS;
+                },
+                () -> jedis.zrangeWithScores(anyKey("ranking:"), 0, -1).size() == MEMBERS);
     }
 
     private boolean scan() {

@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.replies;
 
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespReader;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
 /** A cell of the comparison: both libraries read all replies of one kind, which arrive in one way. */
@@ -49,17 +51,26 @@ final class ReadingCell extends Cell {
         restart();
         if (arrival == Arrival.SOCKET) {
             for (int i = 0; i < count; i++) {
-                results.accept(stream.read(decoder));
+                try {
+                    results.accept(stream.read(decoder));
+                } catch (ErrorReplyException e) {
+                    results.accept(e.getMessage());
+                }
             }
             return;
         }
         int piece = arrival == Arrival.HEAP_WHOLE || arrival == Arrival.DIRECT_WHOLE ? length : PIECE;
         in.writerIndex(piece);
         for (int read = 0; read < count; ) {
-            if (reader.tryRead(in, decoder, results)) {
+            try {
+                if (reader.tryRead(in, decoder, results)) {
+                    read++;
+                } else {
+                    in.writerIndex(Math.min(length, in.writerIndex() + piece));
+                }
+            } catch (ErrorReplyException e) {
+                results.accept(e.getMessage());
                 read++;
-            } else {
-                in.writerIndex(Math.min(length, in.writerIndex() + piece));
             }
         }
     }
@@ -69,7 +80,11 @@ final class ReadingCell extends Cell {
     void jedis(Consumer<@Nullable Object> results) throws IOException {
         restart();
         for (int i = 0; i < count; i++) {
-            results.accept(kind.convert(Protocol.read(jedis)));
+            try {
+                results.accept(kind.convert(Protocol.read(jedis)));
+            } catch (JedisDataException e) {
+                results.accept(e.getMessage());
+            }
         }
     }
 }

@@ -19,16 +19,38 @@ class CompareReadersTest {
         for (ReplyKind kind : ReplyKind.all()) {
             ReplyKind.Replies replies = kind.replies();
             for (ReadingCell.Arrival arrival : ReadingCell.Arrival.values()) {
-                ReadingCell reading = new ReadingCell(kind, replies, arrival);
-                List<Object> ours = new ArrayList<>();
-                List<Object> jedis = new ArrayList<>();
-                reading.ours(result -> ours.add(comparable(result)));
-                reading.jedis(result -> jedis.add(comparable(result)));
-                reading.release();
-                assertThat(ours.size()).isEqualTo(replies.count());
-                assertThat(ours.equals(jedis)).as("%s, %s", kind, arrival).isTrue();
+                assertSameResults(new ReadingCell(kind, replies, arrival), replies.count(), kind + ", " + arrival);
             }
         }
+    }
+
+    @Test
+    void shouldGiveBothLibrariesTheSamePushes() throws IOException {
+        for (PushKind kind : PushKind.all()) {
+            ReplyKind.Replies pushes = kind.pushes();
+            for (PushCell.Reader reader : PushCell.Reader.values()) {
+                assertSameResults(new PushCell(pushes, reader), pushes.count(), kind + ", " + reader);
+            }
+        }
+    }
+
+    private static void assertSameResults(Cell cell, int count, String name) throws IOException {
+        List<Object> ours = new ArrayList<>();
+        List<Object> jedis = new ArrayList<>();
+        cell.ours(result -> ours.add(comparable(result)));
+        cell.jedis(result -> jedis.add(comparable(result)));
+        cell.release();
+        assertThat(ours.size()).as(name).isEqualTo(count);
+        assertThat(ours.equals(jedis)).as(name).isTrue();
+    }
+
+    @Test
+    void shouldPrintARatioForEachReaderOfPushes() throws Exception {
+        String rows = "1 key, RESP3";
+        List<double[]> runs = Rounds.inNewJvms(ComparePushes.OneJvm.class, rows, "2", "1");
+        assertThat(ComparePushes.table(ComparePushes.kinds(rows), runs))
+                .startsWith("| pushes | RespValueReader, heap |")
+                .containsPattern("\\| invalidate, 1 key, RESP3( \\| [\\d.]+){5} \\|\n$");
     }
 
     @Test
