@@ -18,7 +18,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +51,38 @@ class HandlerAllocationTest {
         kept = null;
         assertThat(decoding(new RespReplyDecoder(), direct, wire)).isEqualTo(reply);
         assertThat(kept).isEqualTo(RespText.bulk("value:0123456789"));
+    }
+
+    @Test
+    void shouldReuseItsBufferWhileEachReadEndsInsideAMessage() {
+        String message = "$93\r\n" + "x".repeat(93) + "\r\n";
+        byte[] read = (message.substring(50) + message.repeat(9) + message.substring(0, 50)).getBytes(US_ASCII);
+        List<ByteBuf> allocated = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(new RespReplyDecoder());
+        channel.config().setAllocator(new AbstractByteBufAllocator() {
+            @Override
+            protected ByteBuf newHeapBuffer(int capacity, int max) {
+                allocated.add(Unpooled.buffer(capacity, max));
+                return allocated.getLast();
+            }
+
+            @Override
+            protected ByteBuf newDirectBuffer(int capacity, int max) {
+                throw new AssertionError();
+            }
+
+            @Override
+            public boolean isDirectBufferPooled() {
+                return false;
+            }
+        });
+        channel.writeInbound(Unpooled.copiedBuffer(message.substring(0, 50), US_ASCII));
+        for (int i = 0; i < 20; i++) {
+            channel.writeInbound(Unpooled.wrappedBuffer(read));
+        }
+        assertThat(channel.inboundMessages()).hasSize(200).containsOnly(RespText.bulk("x".repeat(93)));
+        assertThat(allocated).hasSize(1);
+        channel.finishAndReleaseAll();
     }
 
     static Stream<Object> messages() {
