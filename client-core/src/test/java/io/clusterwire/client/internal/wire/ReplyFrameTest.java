@@ -64,6 +64,8 @@ class ReplyFrameTest {
         ">3|$9|subscribe|$1|x|:1|, true",
         ">3|+sunsubscribe|+x|:1|, true",
         ">3|$7|message|$9|subscribe|$1|x|, false",
+        ">3|$8|smessage|$9|subscribe|$1|x|, false",
+        "*3|$10|ssubscribe|$7|message|:1|, true",
         ">3|+scribe|+subscribe|:1|, false",
         ">0|, false"
     })
