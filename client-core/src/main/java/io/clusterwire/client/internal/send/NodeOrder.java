@@ -8,6 +8,7 @@ import io.clusterwire.client.internal.state.Node;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Keeps the order behind a command for all nodes at one failing node only. The part for that node no longer delays
@@ -59,7 +60,7 @@ public final class NodeOrder {
         if (parts.isEmpty()) {
             return false;
         }
-        Scope scope = scopeOf(call);
+        Scope scope = Objects.requireNonNullElse(call.traits().deferredScope(), scopeOf(call));
         Node primary = cluster.nodeOf(call.slot(), null);
         // A node that imports a slot, and is not known as a primary, may be the successor of the failing one.
         boolean mayBeSuccessor = !node.isPrimary() && (call.asked() != null || call.session() != null);
