@@ -4,6 +4,7 @@ import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Pending;
@@ -18,13 +19,21 @@ public final class Endings {
         void abort(Trouble trouble);
     }
 
+    private final Cluster cluster;
     private final Calls calls;
     private final Connections connections;
     private final SlotOrder order;
     private final NodeOrder nodeOrder;
     private final Consumers consumers;
 
-    public Endings(Calls calls, Connections connections, SlotOrder order, NodeOrder nodeOrder, Consumers consumers) {
+    public Endings(
+            Cluster cluster,
+            Calls calls,
+            Connections connections,
+            SlotOrder order,
+            NodeOrder nodeOrder,
+            Consumers consumers) {
+        this.cluster = cluster;
         this.calls = calls;
         this.connections = connections;
         this.order = order;
@@ -86,7 +95,11 @@ public final class Endings {
     private void keepAhead(CoreCall call) {
         Scope deferred = call.traits().deferredScope();
         if (call.state() == CallState.WRITTEN && call.isWithoutPlace()) {
-            order.reenter(call);
+            if (Objects.requireNonNull(call.link()).node() == cluster.nodeOf(call.slot(), null)) {
+                order.follow(call);
+            } else {
+                order.reenter(call);
+            }
         } else if (deferred != null && nodeOrder.scopeOf(call) == Scope.NONE) {
             calls.enterScope(call, deferred);
         }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The caller of an <em>awaited</em> command submits nothing until its end, so all later commands are those of other
  * callers. They do not wait for its keys, and cannot overtake it. It waits for earlier commands as any other does. It
  * takes a place only behind unanswered ones, which it could overtake. If its caller goes on while it may still be
- * executed, it must {@link #reenter}.
+ * executed, it must take a place, with {@link #follow} or {@link #reenter}.
  *
  * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em>
  * and waits again. Waiting commands move only in {@link #run}. Commands without a slot have one more queue.
@@ -164,6 +164,17 @@ public final class SlotOrder {
     public void reenter(CoreCall call) {
         call.keepOrder(true);
         place(hold(call.slot(), timers.now()), call);
+    }
+
+    /** Gives a place to a command on its way to the primary of its slot. Later commands may follow on its connection. */
+    public void follow(CoreCall call) {
+        SlotQueue queue = queue(call.slot());
+        if (unanswered[call.slot() + 1] > 0 && queue.connectionKey != call.connectionKey()) {
+            reenter(call);
+        } else {
+            call.keepOrder(true);
+            place(queue, call);
+        }
     }
 
     /** A command on its way was executed, or may have been. */
