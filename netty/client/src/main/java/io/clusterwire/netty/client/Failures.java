@@ -18,8 +18,8 @@ final class Failures {
         return new ClientException(Reason.CANCELLED, mayBeExecuted, "the command was cancelled");
     }
 
-    static ClientException copy(ClientException failure, String prefix, boolean mayBeExecuted) {
-        return new ClientException(failure.reason(), mayBeExecuted, prefix + failure.getMessage(), failure.getCause());
+    static ClientException copy(ClientException failure, String message, boolean mayBeExecuted) {
+        return new ClientException(failure.reason(), mayBeExecuted, message, failure.getCause());
     }
 
     static RuntimeException ofCall(Throwable failure, String name) {
@@ -33,7 +33,10 @@ final class Failures {
     static RuntimeException ofPipeline(Throwable failure, String name, String position, boolean mayBeExecuted) {
         return switch (failure) {
             case ErrorReplyException e -> new ErrorReplyException(e.error(), name + ", " + position);
-            case ClientException e -> withCaller(copy(e, position + ": ", mayBeExecuted));
+            case ClientException e -> {
+                String others = mayBeExecuted && !e.mayBeExecuted() ? " (other commands may have been executed)" : "";
+                yield withCaller(copy(e, position + ": " + e.getMessage() + others, mayBeExecuted));
+            }
             case IllegalStateException e -> new IllegalStateException(position + ": " + e.getMessage(), e);
             default -> {
                 failure.addSuppressed(new IllegalStateException("thrown by the decoder for " + name + ", " + position));

@@ -131,7 +131,7 @@ public final class SyncCommands {
      */
     public <T> List<@Nullable T> pipeline(CallOptions options, ReplyDecoder<T> decoder, Batch batch) {
         Supplier<List<CompletableFuture<@Nullable T>>> send = () -> commands.<T>pipeline(options, decoder, batch);
-        List<CompletableFuture<@Nullable T>> calls = Waiting.start(send);
+        List<CompletableFuture<@Nullable T>> calls = Waiting.start(commands, send);
         calls.forEach(call -> Waiting.await(call, calls));
         List<@Nullable T> results = new ArrayList<>(calls.size());
         for (CompletableFuture<@Nullable T> call : calls) {
@@ -173,8 +173,8 @@ public final class SyncCommands {
         return await(() -> commands.<T>transaction(options.withAwaited(true), decoder, batch), "EXEC");
     }
 
-    private static <T> @Nullable T await(Supplier<CompletableFuture<@Nullable T>> send, @Nullable Object firstWord) {
-        CompletableFuture<@Nullable T> call = Waiting.start(send);
+    private <T> @Nullable T await(Supplier<CompletableFuture<@Nullable T>> send, @Nullable Object firstWord) {
+        CompletableFuture<@Nullable T> call = Waiting.start(commands, send);
         Waiting.await(call, List.of(call));
         Throwable failure = Waiting.failureOf(call);
         if (failure != null) {

@@ -25,9 +25,13 @@ final class Waiting {
         return STARTING.isBound();
     }
 
-    static <F> F start(Supplier<F> calls) {
+    static <F> F start(ClusterCommands commands, Supplier<F> calls) {
         if (Thread.currentThread().isInterrupted()) {
-            throw Failures.withCaller(Failures.cancelled(false));
+            ClientException failure = Failures.cancelled(false);
+            if (commands instanceof Session session) {
+                session.abortLater(failure); // As for any cancelled call, which may be WATCH.
+            }
+            throw Failures.withCaller(failure);
         }
         return ScopedValue.where(STARTING, true).call(calls::get);
     }

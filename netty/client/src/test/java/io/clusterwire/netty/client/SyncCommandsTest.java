@@ -153,7 +153,9 @@ class SyncCommandsTest {
         last.reply(":1\r\n");
 
         ClientException failure = (ClientException) worker.outcome.get();
-        assertThat(failure).hasMessageStartingWith("command 1 of 2 in the pipeline: SELECT: ");
+        assertThat(failure)
+                .hasMessageStartingWith("command 1 of 2 in the pipeline: SELECT: ")
+                .hasMessageEndingWith("(other commands may have been executed)");
         assertThat(failure.reason()).isEqualTo(Reason.UNSUPPORTED);
         assertThat(failure.mayBeExecuted()).isTrue();
         Batch refused = new Batch().add("MULTI").add("INCR", "k").add("EXEC");
@@ -286,6 +288,19 @@ class SyncCommandsTest {
 
         sync.call(STRING, "GET", "k");
         assertThat(node.drain()).doesNotContain("INCR k");
+    }
+
+    @Test
+    void shouldRunNoTransactionWithoutTheWatchOfAnInterruptedThread() {
+        try (Session session = client.session("k")) {
+            Thread.currentThread().interrupt();
+            assertThat(reasonOf(() -> session.sync().call(STRING, "WATCH", "k")))
+                    .isEqualTo(Reason.CANCELLED);
+            assertThat(Thread.interrupted()).isTrue();
+
+            assertThat(reasonOf(() -> session.sync().transaction(VALUE, INCREMENT)))
+                    .isEqualTo(Reason.TRANSACTION_ABORTED);
+        }
     }
 
     @Test
