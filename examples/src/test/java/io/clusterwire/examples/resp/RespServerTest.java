@@ -173,7 +173,7 @@ class RespServerTest {
     /** Starts a server whose replies are replaced, and puts its connections into {@link #clients}. */
     private Channel listenWith(UnaryOperator<RespValue> replace) throws InterruptedException {
         Channel server = RespServer.listen(group, 0, "secret");
-        server.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+        ChannelHandler acceptor = new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
                 Channel accepted = (Channel) message;
@@ -187,7 +187,9 @@ class RespServerTest {
                 });
                 clients.add(accepted);
             }
-        });
+        };
+        // On the event loop: a handler that another thread adds can miss the first connection.
+        server.eventLoop().submit(() -> server.pipeline().addFirst(acceptor)).sync();
         return server;
     }
 
