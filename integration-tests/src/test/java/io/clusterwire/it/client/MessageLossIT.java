@@ -1,12 +1,16 @@
 package io.clusterwire.it.client;
 
+import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.netty.client.Session;
 import io.clusterwire.resp.Push;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
@@ -73,6 +77,12 @@ class MessageLossIT {
                         .join();
                 client.call("PUBLISH", "c", "sent").join();
                 assertThat(nextPush().payload().text()).isEqualTo("sent");
+                try (Session session = client.session("c")) {
+                    assertThatExceptionOfType(ClientException.class)
+                            .isThrownBy(() -> session.sync().call(LONG, "PUBLISH", "c", "lost"))
+                            .withMessageContaining("loads its data")
+                            .matches(failure -> !failure.mayBeExecuted());
+                }
             }
             // Each client chooses the node for its subscriptions at random.
             for (int i = 0; i < 12; i++) {

@@ -9,8 +9,8 @@ import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 
 /**
- * Sends PING on a connection whose greeting has met LOADING, until the node has its data. The node counts as loading for
- * one more interval, because it connects to the cluster bus only then.
+ * Sends PING on a connection whose greeting has met LOADING, until the node has its data. The node counts as loading
+ * for one more interval, because it connects to the cluster bus only then.
  */
 final class LoadingWatch extends Timer implements Timer.Action, ReplyHandler {
     private static final long INTERVAL = 1_000;
@@ -34,7 +34,7 @@ final class LoadingWatch extends Timer implements Timer.Action, ReplyHandler {
     public void due() {
         if (hasData) {
             link.greeting().loaded();
-        } else if (link.state() == Link.State.IN_USE) {
+        } else if (link.state() == Link.State.IN_USE || link.state() == Link.State.SPARE) {
             connections.send(link, this, "PING");
         }
     }

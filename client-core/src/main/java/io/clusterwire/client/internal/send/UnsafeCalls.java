@@ -45,6 +45,12 @@ public final class UnsafeCalls {
     }
 
     private static @Nullable Trouble refusal(CoreCall call, Link link) {
+        if (call.traits().isSessionPublish() && link.greeting().isLoading()) {
+            // Outside a session, it goes to another node.
+            return new Trouble(
+                    Reason.TRANSACTION_ABORTED,
+                    link.node() + " loads its data, so the message would reach no other node");
+        }
         return call.traits().hasMsetex() && link.isReady() && misroutesMsetex(link) ? MSETEX : null;
     }
 
@@ -53,7 +59,9 @@ public final class UnsafeCalls {
         HelloReply hello = link.greeting().facts();
         return hello != null
                 && "valkey".equals(hello.text("server"))
-                && MSETEX_VERSIONS.matcher(String.valueOf(hello.text("version"))).matches()
+                && MSETEX_VERSIONS
+                        .matcher(String.valueOf(hello.text("version")))
+                        .matches()
                 && hello.find("clusterwire_like") == null; // A Java node only has the version of such a release.
     }
 }

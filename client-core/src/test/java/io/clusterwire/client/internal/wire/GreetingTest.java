@@ -42,8 +42,9 @@ class GreetingTest {
         greeting.reply(OK);
         greeting.reply(OK);
         greeting.reply(RespValue.parse(":5"));
-        assertEquals("CLIENT INFO", written(greeting));
-        assertEquals(Result.READY, greeting.reply(RespText.bulk("id=5 addr=[::1]:9 laddr=[::1]:7000")));
+        assertEquals("CLIENT INFO; PING", written(greeting));
+        greeting.reply(RespText.bulk("id=5 addr=[::1]:9 laddr=[::1]:7000"));
+        assertEquals(Result.READY, greeting.reply(RespText.simple("PONG")));
         assertEquals("[::1]:9", greeting.address());
         assertEquals(5, greeting.connectionId());
     }
