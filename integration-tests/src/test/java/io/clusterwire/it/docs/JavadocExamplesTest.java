@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each code block in the Javadoc of the stable libraries and the client is a part of {@link JavadocExamples}, wherever its lines break.
- * Grammars and tables are in a plain {@code <pre>}.
+ * Each code block in the Javadoc of the stable libraries and the client is a part of {@link JavadocExamples}, wherever
+ * its lines break. Grammars and tables are in a plain {@code <pre>}.
  */
 class JavadocExamplesTest {
     private static final Path COMPILED = Path.of("src/test/java/io/clusterwire/it/docs/JavadocExamples.java");

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The files in {@code config/api} list the public signatures of the stable libraries and the client, so that each change of one shows in a
+ * The files in {@code config/api} list the public signatures of the stable libraries and the client, so that each
+ * change of one shows in a
  * diff. They have what Revapi does not compare: constants of enums, null marks, varargs and the types of other libraries.
  */
 class PublicSignaturesTest {

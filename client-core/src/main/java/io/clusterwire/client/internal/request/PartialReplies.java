@@ -50,8 +50,8 @@ public final class PartialReplies {
     }
 
     /**
-     * Above the limit, fails the oldest read, because those for healthy nodes end soon. Returns whether it did. The limit
-     * for one reply bounds the last read.
+     * Above the limit, fails the oldest read, because those for healthy nodes end soon. Returns whether it did. The
+     * limit for one reply bounds the last read.
      */
     public boolean trim() {
         boolean fails =

@@ -166,7 +166,9 @@ public final class SlotOrder {
         place(hold(call.slot(), timers.now()), call);
     }
 
-    /** Gives a place to a command on its way to the primary of its slot. Later commands may follow on its connection. */
+    /**
+     * Gives a place to a command on its way to the primary of its slot. Later commands may follow on its connection.
+     */
     public void follow(CoreCall call) {
         SlotQueue queue = queue(call.slot());
         if (unanswered[call.slot() + 1] > 0 && queue.connectionKey != call.connectionKey()) {

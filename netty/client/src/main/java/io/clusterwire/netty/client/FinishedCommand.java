@@ -34,8 +34,8 @@ public final class FinishedCommand {
     }
 
     /**
-     * {@return the node that replied, or that a failed command waited for} Null if there is none, or if the command went
-     * to several nodes.
+     * {@return the node that replied, or that a failed command waited for} Null if there is none, or if the command
+     * went to several nodes.
      */
     public @Nullable InetSocketAddress node() {
         return node;
@@ -61,8 +61,9 @@ public final class FinishedCommand {
     }
 
     /**
-     * {@return why the outcome is not {@code OK}; null if it is} For {@code ERROR}, that is an {@link ErrorReplyException},
-     * whose code distinguishes OOM from WRONGTYPE. That also holds if {@link ReplyDecoder#VALUE} has returned the error.
+     * {@return why the outcome is not {@code OK}; null if it is} For {@code ERROR}, that is an
+     * {@link ErrorReplyException}, whose code distinguishes OOM from WRONGTYPE. That also holds if
+     * {@link ReplyDecoder#VALUE} has returned the error.
      */
     public @Nullable Throwable failure() {
         return failure;

@@ -78,8 +78,8 @@ final class HeapShare {
     }
 
     /**
-     * Returns how large a load fits into the heap, with the margin of {@link #makeRoom}. It is 0 while the load is small,
-     * or the JVM is short of memory. Garbage counts as used, so the most room since then applies.
+     * Returns how large a load fits into the heap, with the margin of {@link #makeRoom}. It is 0 while the load is
+     * small, or the JVM is short of memory. Garbage counts as used, so the most room since then applies.
      */
     long room() {
         long all = loadOfAll.get();

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Failures</h2>
  *
- * <p>A call throws what its future would fail with, and the stack trace has the caller. That is a {@link ClientException}
- * if there is no reply, an {@link ErrorReplyException} for an error reply, and an {@link IllegalStateException} for a
- * reply that does not fit the decoder. The decoder {@link ReplyDecoder#VALUE} returns an error reply instead.
+ * <p>A call throws what its future would fail with, and the stack trace has the caller. That is a
+ * {@link ClientException} if there is no reply, an {@link ErrorReplyException} for an error reply, and an
+ * {@link IllegalStateException} for a reply that does not fit the decoder. The decoder {@link ReplyDecoder#VALUE}
+ * returns an error reply instead.
  *
  * <p>An interrupt cancels the call, which then throws with {@link Reason#CANCELLED}. The thread stays interrupted. If
  * the client has already read the reply, the call returns it. A command that was sent may still be executed.
@@ -108,8 +109,8 @@ public final class SyncCommands {
      * Sends commands together, as {@link ClusterCommands#pipeline(Batch)} does, and waits for all of them. They keep
      * their order, but are not atomic.
      *
-     * <p>If some have failed, it throws the failure of the first one, with its position in the batch. The others may have
-     * been executed, so {@link ClientException#mayBeExecuted()} is false only if that holds for the whole batch.
+     * <p>If some have failed, it throws the failure of the first one, with its position in the batch. The others may
+     * have been executed, so {@link ClientException#mayBeExecuted()} is false only if that holds for the whole batch.
      *
      * @param <T> the type of the results
      * @param decoder the decoder of every reply. {@link ReplyDecoder#VALUE} fits all, and returns error replies
@@ -161,7 +162,8 @@ public final class SyncCommands {
     }
 
     /**
-     * Sends commands for one slot between MULTI and EXEC with their own options, and waits for the array of their replies.
+     * Sends commands for one slot between MULTI and EXEC with their own options, and waits for the array of their
+     * replies.
      *
      * @param <T> the type of the result
      * @param options what is different for this transaction
