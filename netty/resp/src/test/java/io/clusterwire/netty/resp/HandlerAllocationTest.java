@@ -85,6 +85,24 @@ class HandlerAllocationTest {
         channel.finishAndReleaseAll();
     }
 
+    @Test
+    void shouldGiveUpTheBufferOfALongMessageWhileEachReadEndsInsideAMessage() {
+        String message = "$993\r\n" + "x".repeat(993) + "\r\n";
+        byte[] read = (message.substring(500) + message.substring(0, 500)).getBytes(US_ASCII);
+        UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
+        EmbeddedChannel channel = new EmbeddedChannel(new RespReplyDecoder());
+        channel.config().setAllocator(allocator);
+        channel.writeInbound(Unpooled.copiedBuffer("$400000\r\n", US_ASCII));
+        channel.writeInbound(Unpooled.copiedBuffer("x".repeat(400_000) + "\r\n" + message.substring(0, 500), US_ASCII));
+        assertThat(allocator.metric().usedHeapMemory()).isGreaterThan(400_000);
+        for (int i = 0; i < 1_000; i++) {
+            channel.writeInbound(Unpooled.wrappedBuffer(read));
+        }
+        assertThat(channel.inboundMessages()).hasSize(1_001);
+        assertThat(allocator.metric().usedHeapMemory()).isLessThan(16_000);
+        channel.finishAndReleaseAll();
+    }
+
     static Stream<Object> messages() {
         return Stream.of(
                 RespRequest.of("SET", "key", "value"),
