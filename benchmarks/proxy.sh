@@ -15,7 +15,7 @@ fi
 source "$(dirname "$0")/three-primaries.sh"
 servers=("${pids[@]}") proxy_port=$((first + 3)) key=key:__rand_int__ ticks_per_second=$(getconf CLK_TCK)
 
-names=('GET, depth 16' 'SET, depth 16' 'GET, depth 1' 'MGET of 10')
+names=('GET, pipeline 16' 'SET, pipeline 16' 'GET, pipeline 1' 'MGET of 10')
 loads=("-P 16 GET $key" "-P 16 SET $key value" "GET $key" "MGET $key $key $key $key $key $key $key $key $key $key")
 
 # ticks PID...: prints the user and system time of processes, with all their threads.
