@@ -242,15 +242,21 @@ final class ClusterRepair {
         List<Status> primaries = statuses().stream().filter(Status::isPrimary).toList();
         SlotSet owned = primaries.stream().map(ClusterRepair::claims).reduce(SlotSet.EMPTY, SlotSet::union);
         List<SlotSet> arrived = new ArrayList<>();
-        for (Status primary : primaries) {
-            arrived.add(withKeys(primary, owned.minus(claims(primary)))); // Redis hides them in a closed slot.
-            SlotSet open = SlotSet.ofRanges(
-                    Stream.concat(primary.self().importing().stream(), primary.self().migrating().stream())
-                            .filter(slot -> cluster.find(slot.node()).isPresent())
-                            .map(ClusterNode.OpenSlot::slots)
-                            .toList());
-            if (!open.isEmpty()) {
-                new SetSlots(control).set(primary.node(), SlotMover.list(open), "STABLE", null);
+        // On a busy machine, the search can outlast the node timeout. Valkey drops half-moved keys in a failover.
+        try (LongTimeouts timeouts = new LongTimeouts(control)) {
+            for (Status primary : primaries) {
+                timeouts.apply(primary.node());
+            }
+            for (Status primary : primaries) {
+                arrived.add(withKeys(primary, owned.minus(claims(primary)))); // Redis hides them in a closed slot.
+                SlotSet open = SlotSet.ofRanges(
+                        Stream.concat(primary.self().importing().stream(), primary.self().migrating().stream())
+                                .filter(slot -> cluster.find(slot.node()).isPresent())
+                                .map(ClusterNode.OpenSlot::slots)
+                                .toList());
+                if (!open.isEmpty()) {
+                    new SetSlots(control).set(primary.node(), SlotMover.list(open), "STABLE", null);
+                }
             }
         }
         for (int i = 0; i < primaries.size(); i++) {
