@@ -15,7 +15,7 @@
   <version>1</version>
 
   <properties>
-    <clusterwire.version>1.2.0-SNAPSHOT</clusterwire.version>
+    <clusterwire.version>1.2.0</clusterwire.version>
   </properties>
 
   <dependencies>
